@@ -8,7 +8,6 @@ import io.stackctl.spec.NodeAccess;
 import io.stackctl.spec.Privileges;
 import io.stackctl.spec.ServiceSpec;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -28,6 +27,9 @@ final class HostAccess {
     private static final List<String> FILE_SYSTEMS = List.of("tmpfs", "nfs", "nfs4", "cifs");
     /** With these mount options, the kernel ignores the file system type and treats the device as a host path. */
     private static final List<String> BINDING = List.of("bind", "rbind", "move", "remount");
+
+    private static final List<String> PROPAGATIONS =
+            List.of("private", "rprivate", "shared", "rshared", "slave", "rslave");
 
     private static final List<String> GPU_DRIVERS = List.of("", "nvidia", "amd");
 
@@ -57,6 +59,17 @@ final class HostAccess {
                 .filter(driver -> !LOG_DRIVERS.contains(driver.name()))
                 .ifPresent(driver -> access.add("logging", driver.name(), Kind.LOG_DRIVER, driver.name()));
         return access.found;
+    }
+
+    static List<Violation> of(String service, MountSpec mount) {
+        var access = new HostAccess(service);
+        access.check(mount);
+        return access.found;
+    }
+
+    /** Whether a path has a component that leads to a parent directory. */
+    static boolean climbs(String path) {
+        return ("/" + path + "/").contains("/../");
     }
 
     /** Checks a mount as if the volume had been created with {@code driver}. */
@@ -132,9 +145,19 @@ final class HostAccess {
 
     private void check(MountSpec mount) {
         switch (mount) {
-            case MountSpec.Bind bind -> hostPath(mount, bind.source());
-            case MountSpec.NamedPipe pipe -> hostPath(mount, pipe.source());
-            case MountSpec.Volume volume -> check(volume, volume.maker());
+            // The engine reads an unknown propagation as further options, such as the one that relabels the path.
+            case MountSpec.Bind bind ->
+                hostPath(
+                        mount,
+                        bind.source(),
+                        bind.readOnly() && bind.propagation().stream().allMatch(PROPAGATIONS::contains));
+            case MountSpec.NamedPipe pipe -> hostPath(mount, pipe.source(), pipe.readOnly());
+            case MountSpec.Volume volume -> {
+                check(volume, volume.maker());
+                volume.subpath()
+                        .filter(path -> path.startsWith("/") || climbs(path))
+                        .ifPresent(path -> add("volumes", volume.target(), Kind.SUBPATH, path));
+            }
             case MountSpec.Tmpfs _ -> {}
         }
     }
@@ -147,17 +170,26 @@ final class HostAccess {
         var options = driver.options().getOrDefault("o", "");
         var type = driver.options().getOrDefault("type", "");
         var device = driver.options().getOrDefault("device", "");
-        if (options.contains(PLACEHOLDER)
-                || Arrays.stream(options.split(",", -1)).map(String::strip).anyMatch(BINDING::contains)) {
+        var flags = List.of(options.split(",", -1));
+        boolean templated = options.contains(PLACEHOLDER);
+        if (templated || flags.stream().map(String::strip).anyMatch(BINDING::contains)) {
             // The engine keeps the options with the volume's name, and a later mount of that name can be writable.
-            add("volumes", volume.target(), Kind.BIND, device);
-        } else if (!FILE_SYSTEMS.contains(type) && !(type.isEmpty() && device.isEmpty())) {
+            hostPath(volume, device, false);
+            // Unless the options certainly bind, the kernel may use the type after all.
+            if (List.of("", "none").contains(type)
+                    || (!templated && (flags.contains("bind") || flags.contains("rbind")))) {
+                return;
+            }
+        }
+        if (!FILE_SYSTEMS.contains(type) && !(type.isEmpty() && device.isEmpty())) {
             add("volumes", volume.target(), Kind.VOLUME_TYPE, type.isEmpty() ? "none" : type);
         }
     }
 
-    private void hostPath(MountSpec mount, String path) {
-        add("volumes", mount.target(), Kind.BIND, mount.readOnly() ? path + Permission.READ_ONLY : path);
+    /** A writable path that ends in {@code :ro} must not pass for the read-only use of a shorter path. */
+    private void hostPath(MountSpec mount, String path, boolean readOnly) {
+        var suffix = readOnly ? Permission.READ_ONLY : path.endsWith(Permission.READ_ONLY) ? ":rw" : "";
+        add("volumes", mount.target(), Kind.BIND, path + suffix);
     }
 
     private void add(String key, String item, Kind kind, String value) {

@@ -5,13 +5,17 @@ import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.StoredImage;
 import io.stackctl.plan.ImageCatalog;
 import io.stackctl.policy.Permission.Kind;
+import io.stackctl.spec.AnonymousVolumes;
+import io.stackctl.spec.DataDirectory;
 import io.stackctl.spec.FileReference;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.Namespace;
+import io.stackctl.spec.NetworkAttachment;
 import io.stackctl.spec.NetworkSpec;
 import io.stackctl.spec.RunOnce;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StoredReference;
+import io.stackctl.spec.archive.ArchiveConfigs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,23 +29,30 @@ final class OutsideObjects {
     /** The engine resolves an ID, or a prefix of one, to any image on the node. */
     private static final Pattern IMAGE_ID = Pattern.compile("sha256:[0-9a-f]+|[0-9a-f]{4,64}");
     /** Labels by which tools and agents recognize the containers of tasks. */
-    private static final List<String> RESERVED_LABELS = List.of("com.docker.swarm.");
+    private static final List<String> RESERVED_LABELS = List.of("com.docker.swarm.", "io.stackctl.socket-mount");
+
+    private static final String TASKS = "tasks.";
+
+    private final Ownership before;
 
     private final Ownership ownership;
     private final ClusterState state;
     private final ServiceSpec spec;
     private final List<Violation> found = new ArrayList<>();
 
-    private OutsideObjects(Ownership ownership, ServiceSpec spec) {
+    private OutsideObjects(Ownership before, Ownership ownership, ServiceSpec spec) {
+        this.before = before;
         this.ownership = ownership;
         this.state = ownership.state();
         this.spec = spec;
     }
 
-    static List<Violation> of(Ownership ownership, ServiceSpec spec) {
-        var objects = new OutsideObjects(ownership, spec);
+    static List<Violation> of(Ownership before, Ownership ownership, ServiceSpec spec) {
+        var objects = new OutsideObjects(before, ownership, spec);
         spec.networks().forEach(attachment -> objects.network(attachment.network()));
-        spec.container().mounts().forEach(objects::volume);
+        spec.networks().forEach(objects::aliases);
+        AnonymousVolumes.mounts(spec).forEach(objects::volume);
+        DataDirectory.of(spec).forEach(objects::directory);
         spec.container().secrets().forEach(objects::secret);
         spec.container().configs().forEach(objects::config);
         objects.image("image", spec.container().image());
@@ -50,6 +61,10 @@ final class OutsideObjects {
                         hooks.forEach(hook -> hook.image().ifPresent(image -> objects.image(key, image))));
         objects.labels("deploy", spec.labels());
         objects.labels("labels", spec.container().labels());
+        // As a container label, it tells the node which of the container's volumes it may delete.
+        Optional.ofNullable(spec.container().labels().get(AnonymousVolumes.LABEL))
+                .ifPresent(value -> objects.add(
+                        "labels", AnonymousVolumes.LABEL, Kind.LABEL, AnonymousVolumes.LABEL + "=" + value));
         RunOnce.source(spec).ifPresent(objects::source);
         return objects.found;
     }
@@ -77,27 +92,91 @@ final class OutsideObjects {
                                 network.name().equals(name) && network.stack().isEmpty());
     }
 
-    private void volume(MountSpec mount) {
-        if (mount instanceof MountSpec.Volume volume) {
-            volume.name()
-                    .filter(name -> !ownership.ownsVolume(name))
-                    .ifPresent(name -> add("volumes", volume.target(), Kind.VOLUME, name));
-            volume.name().filter(ownership::ownsVolume).stream()
-                    .flatMap(this::declaredDrivers)
-                    .forEach(driver -> found.addAll(HostAccess.of(spec.name(), volume, driver)));
+    /** On a network with outside clients, a name under another stack's prefix would receive requests for that stack. */
+    private void aliases(NetworkAttachment attachment) {
+        for (var alias : attachment.aliases()) {
+            dnsName("networks", attachment.network(), alias, attachment);
         }
+        spec.container().naming().hostname().ifPresent(name -> dnsName("hostname", "", name, attachment));
+    }
+
+    private void dnsName(String key, String item, String name, NetworkAttachment attachment) {
+        var host = name.regionMatches(true, 0, TASKS, 0, TASKS.length()) ? name.substring(TASKS.length()) : name;
+        // A service always has its short name as an alias, so that is refused only if it really is another's name.
+        boolean shortName = Namespace.of(spec)
+                .filter(stack -> spec.name().equals(stack + "_" + name))
+                .isPresent();
+        ownership
+                .outsideStackOf(host)
+                .filter(_ -> !shortName
+                        || ownership
+                                .outsideServices()
+                                .anyMatch(other -> other.name().equalsIgnoreCase(host)))
+                .filter(_ -> isShared(attachment.network()))
+                .ifPresent(stack -> add(key, item, Kind.PREFIX, stack));
+    }
+
+    private boolean isShared(String network) {
+        return !allOwned(state.networks().values().filter(found -> found.name().equals(network)), ownership::owns)
+                || ownership
+                        .outsideServices()
+                        .flatMap(service -> state.spec(service).networks().stream())
+                        .anyMatch(attachment -> attachment.network().equals(network));
+    }
+
+    private void volume(MountSpec mount) {
+        if (!(mount instanceof MountSpec.Volume volume)) {
+            return;
+        }
+        // The node that creates the volume stores this label, and it then decides who may mount the volume.
+        Optional.ofNullable(volume.labels().get(Namespace.LABEL))
+                .filter(stack -> stack.contains(HostAccess.PLACEHOLDER) || isOutside(stack))
+                .ifPresent(stack -> add("volumes", volume.target(), Kind.LABEL, Namespace.LABEL + "=" + stack));
+        volume.name().ifPresent(name -> {
+            var pattern = NamePattern.of(name, spec);
+            // A node writes a project's files to the volume of that name without expanding it.
+            boolean ambiguous =
+                    volume.labels().containsKey(ArchiveConfigs.SOURCE_LABEL) && name.contains(HostAccess.PLACEHOLDER);
+            if (!ambiguous && ownership.ownsVolume(pattern, before)) {
+                declaredDrivers(pattern).forEach(driver -> found.addAll(HostAccess.of(spec.name(), volume, driver)));
+            } else {
+                add("volumes", volume.target(), Kind.VOLUME, name);
+            }
+        });
     }
 
     /** An existing volume keeps the options of the mount that created it, whatever a later mount says. */
-    private Stream<MountSpec.Driver> declaredDrivers(String name) {
+    private Stream<MountSpec.Driver> declaredDrivers(NamePattern name) {
         return state.specs()
                 .values()
-                .flatMap(other -> other.container().mounts().stream())
-                .flatMap(mount -> mount instanceof MountSpec.Volume volume
-                                && volume.name().equals(Optional.of(name))
-                        ? Stream.of(volume.maker())
-                        : Stream.empty())
+                .flatMap(other -> Ownership.namedVolumes(other)
+                        .filter(volume -> volume.driver().isPresent()
+                                && ownership.competes(
+                                        name, NamePattern.of(volume.name().orElseThrow(), other))))
+                .map(MountSpec.Volume::maker)
                 .distinct();
+    }
+
+    /** The label names a location record, and a directory that can be larger than what the service binds. */
+    private void directory(DataDirectory directory) {
+        if (!ownership.ownsVolume(NamePattern.literal(directory.volume()), before)) {
+            add("volumes", "", Kind.VOLUME, directory.volume());
+        }
+        if (spec.container().mounts().stream()
+                .noneMatch(mount ->
+                        mount instanceof MountSpec.Bind bind && bind.source().equals(directory.path()))) {
+            add("volumes", "", Kind.BIND, directory.path() + Permission.READ_ONLY);
+        }
+    }
+
+    /** DNS groups names by this label without regard to case, so another spelling of an outside stack is outside too. */
+    private boolean isOutside(String stack) {
+        return !ownership.permitted().test(stack)
+                || (ownership.outsideStacksLongerThan(0).anyMatch(stack::equalsIgnoreCase)
+                        && before.state()
+                                .stacks()
+                                .values()
+                                .noneMatch(own -> own.name().equals(stack)));
     }
 
     private void secret(FileReference file) {
@@ -135,7 +214,7 @@ final class OutsideObjects {
     private void labels(String key, Map<String, String> labels) {
         labels.forEach((label, value) -> {
             if (label.equals(Namespace.LABEL)
-                    ? !ownership.permitted().test(value)
+                    ? isOutside(value)
                     : RESERVED_LABELS.stream().anyMatch(label::startsWith)) {
                 add(key, label, Kind.LABEL, label + "=" + value);
             }

@@ -7,11 +7,19 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StoredConfig;
 import io.stackctl.cluster.StoredSecret;
+import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.Namespace;
+import io.stackctl.spec.ServiceSpec;
+import java.util.Comparator;
+import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
-/** Decides whether an object belongs to one of a caller's stacks. */
+/**
+ * Decides whether an object or a name belongs to one of a caller's stacks. The longest stack name decides: {@code shop_admin_data}
+ * belongs to {@code shop_admin} if that stack exists, and else to {@code shop}.
+ */
 record Ownership(ClusterState state, Predicate<String> permitted) {
     boolean owns(Service service) {
         return permitted.test(OwningStack.of(state, service));
@@ -29,33 +37,74 @@ record Ownership(ClusterState state, Predicate<String> permitted) {
         return permitted.test(OwningStack.of(state, config));
     }
 
-    /** Volumes have no record of their owner, so the name decides: {@code shop_admin_data} belongs to {@code shop_admin} if it exists, and else to {@code shop}. */
-    boolean ownsVolume(String name) {
-        int placeholder = name.indexOf(HostAccess.PLACEHOLDER);
-        var fixed = placeholder < 0 ? name : name.substring(0, placeholder);
-        int end = fixed.lastIndexOf('_');
-        while (end > 0 && !permitted.test(fixed.substring(0, end))) {
-            end = fixed.lastIndexOf('_', end - 1);
+    /** The length of the longest permitted stack name that the name starts with, followed by an underscore; 0 for none. */
+    static int prefixLength(String name, Predicate<String> permitted) {
+        int end = name.lastIndexOf('_');
+        while (end > 0 && !permitted.test(name.substring(0, end))) {
+            end = name.lastIndexOf('_', end - 1);
         }
-        int ownLength = end;
-        return ownLength > 0
-                && state.stacks()
-                        .values()
-                        .map(Stack::name)
-                        .filter(stack -> stack.length() > ownLength && !permitted.test(stack))
-                        .map(stack -> stack + "_")
-                        .noneMatch(prefix -> fixed.startsWith(prefix) || (placeholder >= 0 && prefix.startsWith(fixed)))
-                && !declaredByOthers(name);
+        return Math.max(end, 0);
     }
 
-    /** Another stack may have chosen the name with {@code name:}. A stack that only mounts it as external puts no label on it. */
-    private boolean declaredByOthers(String name) {
-        return state.services()
+    boolean hasOwnPrefix(String name) {
+        return prefixLength(name, permitted) > 0;
+    }
+
+    /** The existing outside stack that a name belongs to. DNS ignores case, so this does too. */
+    Optional<String> outsideStackOf(String name) {
+        return outsideStacksLongerThan(prefixLength(name, permitted))
+                .filter(stack -> name.regionMatches(true, 0, stack + "_", 0, stack.length() + 1))
+                .max(Comparator.comparingInt(String::length));
+    }
+
+    Stream<String> outsideStacksLongerThan(int length) {
+        return state.stacks()
                 .values()
-                .filter(service -> !owns(service))
-                .flatMap(service -> state.spec(service).container().mounts().stream())
-                .anyMatch(mount -> mount instanceof MountSpec.Volume volume
-                        && volume.name().filter(name::equals).isPresent()
-                        && volume.labels().containsKey(Namespace.LABEL));
+                .map(Stack::name)
+                .filter(stack -> stack.length() > length && !permitted.test(stack));
+    }
+
+    Stream<Service> outsideServices() {
+        return state.services().values().filter(service -> !owns(service));
+    }
+
+    /**
+     * Whether every expansion of the name is a volume of the caller. A stack keeps the volumes that it declared before a stack with a
+     * longer name appeared.
+     */
+    boolean ownsVolume(NamePattern name, Ownership before) {
+        int ownLength = prefixLength(name.fixed(), permitted);
+        return ownLength > 0
+                && (outsideStacksLongerThan(ownLength)
+                                .noneMatch(stack -> name.overlaps(NamePattern.startingWith(stack + "_")))
+                        || (!name.opaque()
+                                && before.declared(
+                                                before.state.services().values().filter(before::owns))
+                                        .anyMatch(name::equals)))
+                && declared(outsideServices()).noneMatch(other -> competes(name, other));
+    }
+
+    /**
+     * Whether another spec's volume name can expand to the same text. A template that is not limited to the caller's prefixes does not
+     * count, because it would block every name; the node finds such a volume by its label.
+     */
+    boolean competes(NamePattern own, NamePattern other) {
+        return own.overlaps(other) && hasOwnPrefix(other.fixed());
+    }
+
+    /** A stack may have chosen any name with {@code name:}. A stack that only mounts a volume as external puts no label on it. */
+    private Stream<NamePattern> declared(Stream<Service> services) {
+        return services.map(state::spec)
+                .flatMap(spec -> namedVolumes(spec)
+                        .filter(volume -> volume.labels().containsKey(Namespace.LABEL))
+                        .map(volume -> NamePattern.of(volume.name().orElseThrow(), spec)));
+    }
+
+    static Stream<MountSpec.Volume> namedVolumes(ServiceSpec spec) {
+        return AnonymousVolumes.mounts(spec).stream()
+                .flatMap(mount -> mount instanceof MountSpec.Volume volume
+                                && volume.name().isPresent()
+                        ? Stream.of(volume)
+                        : Stream.empty());
     }
 }

@@ -38,7 +38,9 @@ public record Permission(Kind kind, String value) {
         CONFIG("the outside config"),
         IMAGE("the outside image"),
         SERVICE("the outside service"),
-        LABEL("the reserved label");
+        LABEL("the reserved label"),
+        PREFIX("the outside name prefix"),
+        SUBPATH("the volume subpath");
 
         private final String description;
 

@@ -4,19 +4,25 @@ import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Grant;
 import io.stackctl.cluster.Network;
+import io.stackctl.cluster.OwningStack;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Stack;
+import io.stackctl.spec.DeployScope;
+import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.NetworkSpec;
 import io.stackctl.spec.ServiceSpec;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Checks the changes that a request would make. It sees only their result, so every command is covered, including future ones. */
 public final class SpecPolicy {
+    private static final List<String> PREDEFINED_NETWORKS = List.of(NetworkSpec.INGRESS, "host", "none", "bridge");
+
     private final Predicate<String> permitted;
     private final List<Permission> allowed;
 
@@ -28,13 +34,21 @@ public final class SpecPolicy {
                 .toList();
     }
 
+    /** Creates the policy for the tasks of a spec that was submitted with this scope. */
+    public SpecPolicy(DeployScope scope) {
+        this(new Grant(Grant.Role.DEPLOY, scope.stacks(), scope.allowances()));
+    }
+
     /** Returns the violations in everything that the changes would run or create, now or later in a release. */
     public List<Violation> check(ClusterState before, List<Change> changes) {
         var after = before.with(changes);
         var ownership = new Ownership(after, permitted);
+        var earlier = new Ownership(before, permitted);
+        var names = new NewNames(earlier);
         var found = new ArrayList<Violation>();
         var specs = new TreeSet<SpecKey>();
         for (var change : changes) {
+            found.addAll(names.of(change));
             switch (change) {
                 case Change.PutSpec(var key, var _) -> specs.add(key);
                 case Change.PutService(var service) when !service.removing() -> specs.add(service.spec());
@@ -45,13 +59,13 @@ public final class SpecPolicy {
                             .filter(old -> old.spec().equals(network.spec()))
                             .isEmpty()) {
                         found.addAll(HostAccess.of(network.spec()));
-                        found.addAll(asIngress(network));
+                        found.addAll(asPredefined(after, network));
                     }
                 }
                 default -> {}
             }
         }
-        found.addAll(Takeovers.of(new Ownership(before, permitted), ownership, changes));
+        found.addAll(Takeovers.of(earlier, ownership, changes));
         var ofJobs = new ArrayList<Violation>();
         for (var key : specs) {
             var target = after.services()
@@ -63,7 +77,10 @@ public final class SpecPolicy {
             after.specs()
                     .get(key)
                     .filter(spec -> !alreadyRuns(before, key, spec))
-                    .ifPresent(spec -> target.addAll(violations(ownership, spec)));
+                    .ifPresent(spec -> {
+                        target.addAll(violations(earlier, ownership, spec));
+                        target.addAll(names.of(spec));
+                    });
         }
         // A pre-deploy job repeats the settings of its service, which is the one that the user wrote.
         ofJobs.removeIf(
@@ -74,7 +91,66 @@ public final class SpecPolicy {
 
     /** Returns the violations in a spec that already runs. A command in such a container would have the same access. */
     public List<Violation> check(ClusterState state, ServiceSpec spec) {
-        return refused(violations(new Ownership(state, permitted), spec));
+        var ownership = new Ownership(state, permitted);
+        return refused(violations(ownership, ownership, spec));
+    }
+
+    /** Returns what would be refused if the spec that already runs were deployed now as a new service. */
+    public List<Violation> checkAsNew(ClusterState state, ServiceSpec spec) {
+        var name = new NewNames(new Ownership(state, permitted)).prefix(Violation.SERVICES, spec.name());
+        return Stream.concat(check(state, spec).stream(), refused(name).stream())
+                .toList();
+    }
+
+    /**
+     * Returns the violations in a mount that a node is about to use.
+     *
+     * @param expanded the mount with its templates expanded
+     * @param existing the driver and labels of the volume, if the node's engine already has it
+     */
+    public List<Violation> checkMount(
+            String service, MountSpec written, MountSpec expanded, Optional<MountSpec.Volume> existing) {
+        return refused(new ExpandedMounts(service, permitted, this::allows).of(written, expanded, existing));
+    }
+
+    /** Returns one violation for each service that the deploy role may have deployed and that would be refused now. */
+    public static List<Violation> ofRunningServices(ClusterState state, int limit) {
+        return RunningViolations.of(state).limit(limit).toList();
+    }
+
+    public boolean covers(String stack) {
+        return permitted.test(stack);
+    }
+
+    public boolean allows(Permission needed) {
+        return allowed.stream().anyMatch(permission -> permission.covers(needed));
+    }
+
+    /**
+     * Records the caller's scope in the specs that the changes store, for the nodes. A spec that is only scaled or restarted stays an
+     * admin's if it was one, and an admin who does that does not lift its scope.
+     */
+    public static List<Change> withScope(Grant grant, ClusterState before, List<Change> changes) {
+        if (before.settings().format() < DeployScope.FORMAT) {
+            return changes;
+        }
+        var own =
+                Optional.of(new DeployScope(grant.stacks(), grant.allowances())).filter(_ -> !grant.isAdmin());
+        return changes.stream()
+                .map(change -> {
+                    if (!(change instanceof Change.PutSpec(var key, var spec))) {
+                        return change;
+                    }
+                    var scope = alreadyRuns(before, key, spec)
+                            ? before.spec(before.services().get(key.service()).orElseThrow())
+                                    .submitted()
+                                    .scope()
+                                    .map(own::orElse)
+                            : own.or(spec.submitted()::scope);
+                    return new Change.PutSpec(
+                            key, spec.withSubmitted(spec.submitted().withScope(scope)));
+                })
+                .toList();
     }
 
     /** The specs that the stack's current revision gains. A revision that waits for pre-deploy commands applies them without another request. */
@@ -100,22 +176,22 @@ public final class SpecPolicy {
                 .isPresent();
     }
 
-    /** Other stacks' services are attached to the ingress network by its name. */
-    private static List<Violation> asIngress(Network network) {
-        return network.stack().isPresent() && network.name().equals(NetworkSpec.INGRESS)
+    /** Other stacks' services are attached to the ingress network and to the engine's networks by their names. */
+    private static List<Violation> asPredefined(ClusterState state, Network network) {
+        return !OwningStack.of(state, network).isEmpty() && PREDEFINED_NETWORKS.contains(network.name())
                 ? List.of(new Violation(
                         "networks", network.name(), "", "", new Permission(Permission.Kind.NETWORK, network.name())))
                 : List.of();
     }
 
-    private static List<Violation> violations(Ownership ownership, ServiceSpec spec) {
-        return Stream.concat(HostAccess.of(spec).stream(), OutsideObjects.of(ownership, spec).stream())
+    private static List<Violation> violations(Ownership before, Ownership ownership, ServiceSpec spec) {
+        return Stream.concat(HostAccess.of(spec).stream(), OutsideObjects.of(before, ownership, spec).stream())
                 .toList();
     }
 
     private List<Violation> refused(List<Violation> found) {
         return found.stream()
-                .filter(violation -> allowed.stream().noneMatch(permission -> permission.covers(violation.needs())))
+                .filter(violation -> !allows(violation.needs()))
                 .distinct()
                 .toList();
     }

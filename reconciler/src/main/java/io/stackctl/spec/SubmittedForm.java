@@ -1,22 +1,32 @@
 package io.stackctl.spec;
 
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How an Engine API client wrote a spec, where that differs from the normalized spec: list order, spelling, and which
- * defaults it sent. Inspect uses it to return what was sent. It has no effect on tasks, so all forms are equal, and
- * comparing two specs ignores it.
+ * How a spec was submitted. It never replaces a task, so all forms are equal, and comparing two specs ignores it.
  *
- * @param differences by JSON path, encoded by {@code io.stackctl.wire.engine.SubmittedJson}
+ * @param differences how an Engine API client wrote the spec, where that differs from the normalized spec: list order, spelling, and
+ *     which defaults it sent. By JSON path, encoded by {@code io.stackctl.wire.engine.SubmittedJson}. Inspect returns what was sent
+ * @param scope set by the leader for a client with the deploy role; clients neither send nor receive it
  */
-public record SubmittedForm(SortedMap<String, String> differences) {
+public record SubmittedForm(SortedMap<String, String> differences, Optional<DeployScope> scope) {
     /** The form of a spec that did not come through the Engine API. */
     public static final SubmittedForm NONE = new SubmittedForm(Immutable.emptyMap());
 
     public SubmittedForm {
         differences = Immutable.sorted((Map<String, String>) differences);
+    }
+
+    /** Creates the form of a spec without a scope. */
+    public SubmittedForm(SortedMap<String, String> differences) {
+        this(differences, Optional.empty());
+    }
+
+    public SubmittedForm withScope(Optional<DeployScope> other) {
+        return new SubmittedForm(differences, other);
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.Namespace;
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -21,6 +22,7 @@ import java.util.TreeSet;
 public record Zones(Table<NetworkId, Zone> byNetwork) {
     public static final Zones NONE = new Zones(Table.empty());
 
+    private static final String TASKS = "tasks.";
     private static final Zone EMPTY = new Zone(new DnsZone(new TreeMap<>()), new DnsZone(new TreeMap<>()));
 
     /**
@@ -79,7 +81,7 @@ public record Zones(Table<NetworkId, Zone> byNetwork) {
 
     /**
      * An alias that several services share resolves to all of them, except that tasks resolve it within their own stack
-     * first.
+     * first. An alias never adds to the full name of another service.
      */
     private static Zone zone(
             ClusterState state,
@@ -89,6 +91,11 @@ public record Zones(Table<NetworkId, Zone> byNetwork) {
         var toTasks = new TreeMap<String, List<Ipv4Address>>();
         var toServices = new TreeMap<String, List<Ipv4Address>>();
         boolean shared = shared(state, ofServices);
+        var byFullName = new TreeMap<String, Service>();
+        ofServices
+                .keys()
+                .flatMap(id -> state.services().get(id).stream())
+                .forEach(service -> byFullName.put(service.name().toLowerCase(Locale.ROOT), service));
         ofServices.forEach((id, names) -> {
             var service = state.services().get(id);
             var stack = shared ? stack(state, service) : Optional.<String>empty();
@@ -102,12 +109,22 @@ public record Zones(Table<NetworkId, Zone> byNetwork) {
                     return;
                 }
                 var behind = own.contains(name) ? List.of(address.orElseThrow()) : tasks;
-                toTasks.merge(name, tasks, Zones::joined);
-                toServices.merge(name, behind, Zones::joined);
-                stack.map(of -> DnsZone.ofStack(name, of)).ifPresent(ofStack -> {
-                    toTasks.merge(ofStack, tasks, Zones::joined);
-                    toServices.merge(ofStack, behind, Zones::joined);
-                });
+                var host = name.startsWith(TASKS) ? name.substring(TASKS.length()) : name;
+                var fullName = service.map(Service::name).orElse("");
+                var holder = Optional.ofNullable(byFullName.get(host)).filter(_ -> !fullName.equalsIgnoreCase(host));
+                if (holder.isEmpty()) {
+                    toTasks.merge(name, tasks, Zones::joined);
+                    toServices.merge(name, behind, Zones::joined);
+                }
+                // A standalone service named db must not take the queries of a stack for its own db.
+                stack.filter(of -> holder.isEmpty()
+                                || (!stack(state, holder).equals(stack)
+                                        && (!host.contains("_") || fullName.equalsIgnoreCase(of + "_" + host))))
+                        .map(of -> DnsZone.ofStack(name, of))
+                        .ifPresent(ofStack -> {
+                            toTasks.merge(ofStack, tasks, Zones::joined);
+                            toServices.merge(ofStack, behind, Zones::joined);
+                        });
             });
         });
         for (var attached : AttachedContainers.on(state, network)) {

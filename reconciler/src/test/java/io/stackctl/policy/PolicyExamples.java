@@ -154,6 +154,44 @@ final class PolicyExamples {
                 mounted("MountSpec.Bind.source", "bind=/etc", bind("/etc", false)),
                 mounted("MountSpec.Bind.source", "bind=/var/run/docker.sock:ro", bind("/var/run/docker.sock", true)),
                 mounted("MountSpec.NamedPipe.source", "bind=pipe", new MountSpec.NamedPipe("pipe", "/pipe", false)),
+                set("ServiceSpec.name", "prefix=bank", "name", "bank_cache"),
+                new Example(
+                        "NetworkSpec.name",
+                        "prefix=wiki",
+                        List.of(new Change.PutNetwork(network("shop", "wiki_default")))),
+                new Example(
+                        "SecretSpec.name",
+                        "prefix=shop_admin",
+                        List.of(new Change.PutSecret(Records.with(
+                                Records.with(
+                                        STATE.secrets()
+                                                .get(new SecretId("shop"))
+                                                .orElseThrow(),
+                                        "id",
+                                        new SecretId("new")),
+                                "name",
+                                "shop_admin_token")))),
+                new Example(
+                        "ConfigSpec.name",
+                        "prefix=bank",
+                        List.of(new Change.PutConfig(Records.with(
+                                Records.with(
+                                        STATE.configs()
+                                                .get(new ConfigId("shop"))
+                                                .orElseThrow(),
+                                        "id",
+                                        new ConfigId("new")),
+                                "name",
+                                "Bank_site")))),
+                mounted(
+                        "MountSpec.Volume.subpath",
+                        "subpath=../../bank_data/_data",
+                        Records.with(volume("shop_data", ""), "subpath", Optional.of("../../bank_data/_data"))),
+                mounted(
+                        "MountSpec.Volume.labels",
+                        "label=" + Namespace.LABEL + "=bank",
+                        Records.with(volume("shop_data", ""), "labels", map(Namespace.LABEL, "bank"))),
+                named("shop_admin {{- \"_data\"}}"),
                 named("bank_data"),
                 named("data"),
                 named("shop_admin_data"),

@@ -34,9 +34,11 @@ class UnreadFieldsTest {
 
     /**
      * Fields that are read indirectly, by the spec's own methods or through an interface. External networks are looked
-     * up through the services attached to them.
+     * up through the services attached to them. Nodes enforce a scope through the policy.
      */
     private static final List<String> READ_OTHERWISE = List.of(
+            "DeployScope.allowances",
+            "DeployScope.stacks",
             "NamedPipe.target",
             "Rollout.order",
             "StackSpec.externalNetworks",

@@ -70,6 +70,27 @@ class ServiceDnsTest {
     }
 
     @Test
+    void anAliasNeverAddsToTheFullNameOfAnotherService() {
+        deploy(
+                SpecBuilder.service("blog_web").ofStack("blog").on("back", "web"),
+                SpecBuilder.service("shop_web").ofStack("shop").on("back", "Blog_web"));
+
+        assertThat(addresses("blog_web")).isEqualTo(addresses("web")).hasSize(1);
+        assertThat(addresses("tasks.blog_web")).isEqualTo(addresses("tasks.web"));
+        assertThat(names()).doesNotContainKey("blog_web/shop");
+    }
+
+    @Test
+    void aStackKeepsItsShortNameBesideAStandaloneServiceOfThatName() {
+        deploy(
+                SpecBuilder.service("db").on("back"),
+                SpecBuilder.service("shop_db").ofStack("shop").on("back", "db"));
+
+        assertThat(addresses("db/shop")).isEqualTo(addresses("shop_db"));
+        assertThat(addresses("db")).hasSize(1).isNotEqualTo(addresses("shop_db"));
+    }
+
+    @Test
     void namesOfOneStackAreThereOnce() {
         deploy(SpecBuilder.service("blog_db").ofStack("blog").on("back", "db"));
         assertThat(names()).containsOnlyKeys("blog_db", "db", "tasks.blog_db", "tasks.db");

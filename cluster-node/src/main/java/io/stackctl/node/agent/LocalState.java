@@ -64,6 +64,11 @@ public final class LocalState {
         this.journal = new ChangeJournal(file.resolveSibling(file.getFileName() + ".changes"));
     }
 
+    /** The path of another file of the agent. */
+    Path sibling(String name) {
+        return file.resolveSibling(name);
+    }
+
     /** The saved state. */
     public record SavedState(NodePicture picture, SortedMap<TaskKey, Status> statuses) {}
 

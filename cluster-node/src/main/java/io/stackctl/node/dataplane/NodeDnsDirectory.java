@@ -95,6 +95,11 @@ final class NodeDnsDirectory implements Directory {
                         .toList());
     }
 
+    @Override
+    public boolean hasService(String network, String name) {
+        return hosts.of(new NetworkId(network)).hasService(name);
+    }
+
     /** The engine names most networks by their ID, and that is the suffix in its own answers to reverse lookups. */
     @Override
     public List<String> domains(String network) {

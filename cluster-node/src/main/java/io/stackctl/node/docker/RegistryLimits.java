@@ -19,5 +19,8 @@ public final class RegistryLimits {
     /** The maximum length of encoded credentials. Tokens of the large cloud providers have a few thousand characters. */
     static final int LOGIN_LENGTH = 32 * 1024;
 
+    /** How many pairs of image repository and stack a node remembers as permitted. */
+    public static final int IMAGE_USERS = 4_096;
+
     private RegistryLimits() {}
 }

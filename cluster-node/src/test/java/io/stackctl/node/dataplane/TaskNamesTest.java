@@ -44,6 +44,15 @@ class TaskNamesTest {
     }
 
     @Test
+    void onlyAFullNameCountsAsAService() {
+        var _ = network.start(network.create(spec("shop_db", "blog_web")), 1, 1);
+
+        assertThat(List.of("shop_db", "db", "blog_web"))
+                .filteredOn(name -> network.names().hasService(SharedNetwork.NETWORK.value(), name))
+                .containsExactly("shop_db");
+    }
+
+    @Test
     void aHostnameTemplateFollowsTheNode() {
         var db = network.start(network.create(spec("shop_db", "db-{{.Node.Hostname}}")), 1, 1);
         var node = network.node(1);

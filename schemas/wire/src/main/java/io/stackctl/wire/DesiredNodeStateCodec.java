@@ -147,6 +147,7 @@ public final class DesiredNodeStateCodec {
                 .forEach(address -> message.addAddresses(TaskAddressMessage.newBuilder()
                         .setNetwork(address.network().value())
                         .setAddress(address.address().bits())));
+        ScopeCodec.toMessage(task.spec()).ifPresent(message::setScope);
         task.files().forEach(file -> message.addFiles(file(file)));
         return message.build();
     }
@@ -157,7 +158,7 @@ public final class DesiredNodeStateCodec {
                 new SpecVersion(message.getVersion()),
                 TaskCodec.slot(message.getSlot()),
                 TaskCodec.DESIRED.fromMessage(message.getDesired()),
-                SpecCodec.read(message.getSpec()),
+                ScopeCodec.withScope(SpecCodec.read(message.getSpec()), message.hasScope(), message.getScope()),
                 Decoding.each(message.getAddressesList(), TaskCodec::address),
                 Decoding.each(message.getFilesList(), DesiredNodeStateCodec::file));
     }

@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param revision the revision of its copy of the cluster state
  * @param clocks the nodes' clocks, sampled when their sessions with this manager began
  * @param safeMode whether its daemon runs in safe mode
+ * @param violations the settings of running services that the deploy role would be refused now
  */
 public record Diagnosis(
         String node,
@@ -25,17 +26,19 @@ public record Diagnosis(
         List<Other> others,
         List<Clock> clocks,
         List<Quarantine> quarantines,
-        boolean safeMode) {
+        boolean safeMode,
+        List<String> violations) {
 
     /** Creates the diagnosis of a manager that has no quarantines and is not in safe mode. */
     public Diagnosis(String node, Instant now, long revision, List<Other> others, List<Clock> clocks) {
-        this(node, now, revision, others, clocks, List.of(), false);
+        this(node, now, revision, others, clocks, List.of(), false, List.of());
     }
 
     public Diagnosis {
         others = List.copyOf(others);
         clocks = List.copyOf(clocks);
         quarantines = List.copyOf(quarantines);
+        violations = List.copyOf(violations);
     }
 
     /**
@@ -73,7 +76,8 @@ public record Diagnosis(
                                 new Clock(clock.getNodeId(), instant(clock.getManager()), instant(clock.getNode())))
                         .toList(),
                 quarantines,
-                reply.getSafeMode());
+                reply.getSafeMode(),
+                reply.getViolationsList());
     }
 
     private static Instant instant(long nanos) {

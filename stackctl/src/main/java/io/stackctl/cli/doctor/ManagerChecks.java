@@ -32,6 +32,7 @@ public final class ManagerChecks {
         found.addAll(clocks());
         found.addAll(lag());
         found.addAll(containment());
+        found.addAll(DeployRoleChecks.of(second));
         return List.copyOf(found);
     }
 

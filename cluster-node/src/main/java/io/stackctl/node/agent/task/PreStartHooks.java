@@ -109,8 +109,10 @@ final class PreStartHooks {
             }
             pull = Optional.empty();
             started.check();
+            new ScopeCheck(tools, task).mayUse(image);
         }
         if (tools.images().present(image)) {
+            new ScopeCheck(tools, task).image(image);
             return true;
         }
         var started = tools.images().pull(image, tools.logins().find(task.key().service(), image));

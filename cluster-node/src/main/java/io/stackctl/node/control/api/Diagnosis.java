@@ -7,7 +7,9 @@ import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.node.control.leader.Peers;
 import io.stackctl.node.control.loop.ControlLoop;
+import io.stackctl.node.io.Strings;
 import io.stackctl.node.limits.ClientLimits;
+import io.stackctl.policy.SpecPolicy;
 import io.stackctl.wire.Nanos;
 import io.stackctl.wire.QuarantineCodec;
 import io.stackctl.wire.proto.ControlGrpc;
@@ -35,6 +37,9 @@ import java.util.regex.Pattern;
 public final class Diagnosis {
     /** The prefix that Netty adds to the kernel's error message. */
     private static final Pattern NATIVE = Pattern.compile("^.* failed with error\\(-?\\d+\\): ");
+
+    private static final int REPORTED_VIOLATIONS = 50;
+    private static final int VIOLATION_LENGTH = 2_000;
 
     private final NodeId self;
     private final Peers peers;
@@ -69,6 +74,10 @@ public final class Diagnosis {
         loop.quarantines()
                 .shown(now)
                 .forEach((_, quarantine) -> reply.addQuarantines(QuarantineCodec.toMessage(quarantine)));
+        if (depth >= ClientLimits.DIAGNOSIS_DEPTH) {
+            SpecPolicy.ofRunningServices(now, REPORTED_VIOLATIONS)
+                    .forEach(violation -> reply.addViolations(Strings.atMost(violation.text(), VIOLATION_LENGTH)));
+        }
         if (depth > 0) {
             reply.addAllOthers(others(now, Math.min(depth, ClientLimits.DIAGNOSIS_DEPTH) - 1));
         }

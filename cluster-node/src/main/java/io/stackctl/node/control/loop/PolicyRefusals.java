@@ -4,6 +4,7 @@ import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Grant;
 import io.stackctl.node.io.Strings;
+import io.stackctl.node.trust.Principal;
 import io.stackctl.policy.Permission;
 import io.stackctl.policy.SpecPolicy;
 import io.stackctl.policy.Violation;
@@ -19,6 +20,11 @@ public final class PolicyRefusals {
     private static final int TEXT_LENGTH = 512;
 
     private PolicyRefusals() {}
+
+    /** Checks the changes of a request against the caller's stacks, and then against the policy. */
+    public static Optional<Refusal> ofRequest(Principal principal, ClusterState before, List<Change> changes) {
+        return ChangeScope.refusal(principal, before, changes).or(() -> ofChanges(principal.grant(), before, changes));
+    }
 
     public static Optional<Refusal> ofChanges(Grant grant, ClusterState before, List<Change> changes) {
         return grant.role() == Grant.Role.DEPLOY

@@ -11,6 +11,7 @@ import io.stackctl.node.control.containment.Bug;
 import io.stackctl.node.control.containment.Quarantines;
 import io.stackctl.node.trust.AuditLog;
 import io.stackctl.plan.ImageCatalog;
+import io.stackctl.policy.SpecPolicy;
 import io.stackctl.view.StackPhase;
 import java.util.List;
 import java.util.Optional;
@@ -49,8 +50,7 @@ final class RequestPlanner {
         switch (request.plan(turn.draft(), context)) {
             case Request.Planned.Refused<T>(var refusal) -> refuse(ask, refusal);
             case Request.Planned.Accepted<T>(var changes, var reply) ->
-                ChangeScope.refusal(ask.principal(), turn.draft(), changes)
-                        .or(() -> PolicyRefusals.ofChanges(ask.principal().grant(), turn.draft(), changes))
+                PolicyRefusals.ofRequest(ask.principal(), turn.draft(), changes)
                         .or(() -> budget.refusal(turn.draft(), changes))
                         .or(() -> ImageCatalog.refusal(turn.draft(), changes)
                                 .map(why -> Refusal.of(Refusal.Kind.INVALID, why)))
@@ -62,7 +62,7 @@ final class RequestPlanner {
         var id = ask.request().id();
         var reason = ask.request().reason();
         var caller = ask.principal().name();
-        turn.add(reason, changes, caller);
+        turn.add(reason, SpecPolicy.withScope(ask.principal().grant(), turn.draft(), changes), caller);
         turn.answer(id);
         turn.whenDone((revision, why) -> {
             if (revision == null) {

@@ -22,6 +22,11 @@ public interface Directory {
      */
     Optional<List<InetAddress>> addresses(String network, String name, Optional<String> stack, Optional<TaskKey> asker);
 
+    /** Whether the name, in lower case, is the full name of a service that has a task on the network. */
+    default boolean hasService(String network, String name) {
+        return false;
+    }
+
     /** The suffixes, in lower case, that select this network in a name such as {@code web.shop_default}. */
     List<String> domains(String network);
 

@@ -17,6 +17,8 @@ import java.util.stream.Stream;
 
 /** Resolves names from a {@link Directory} and tracks the round-robin position of each name. Thread-safe. */
 final class NameResolver {
+    private static final String TASKS = "tasks.";
+
     private final Directory directory;
     private final Map<Asked, Rotation> rotations = new ConcurrentHashMap<>();
 
@@ -52,7 +54,8 @@ final class NameResolver {
         if (question.type() == DnsRecordType.PTR.intValue()) {
             return hostName(networks, question.name());
         }
-        var plain = known(client, networks, question.name());
+        var service = service(client, question.name());
+        var plain = service.isEmpty() ? known(client, networks, question.name()) : service;
         var known = plain.isEmpty() ? qualified(client, question.name()) : plain;
         if (known.isEmpty()) {
             return new Found.Unknown();
@@ -69,6 +72,39 @@ final class NameResolver {
                 .findFirst()
                 .map(Found.Addresses::new)
                 .orElseGet(() -> new Found.Addresses(List.of()));
+    }
+
+    /**
+     * Resolves the full name of a service, also as {@code tasks.NAME} or {@code NAME.NETWORK}, so that an alias or hostname on another
+     * of the client's networks cannot take it. Empty for any other name, and for a short name in the client's own stack.
+     */
+    private List<Rotation> service(Client client, String name) {
+        var found = new ArrayList<Rotation>();
+        for (var network : client.networks()) {
+            var unqualified = directory.domains(network).stream()
+                    .filter(domain -> name.endsWith("." + domain))
+                    .map(domain -> name.substring(0, name.length() - domain.length() - 1));
+            Stream.concat(Stream.of(name), unqualified)
+                    .filter(candidate ->
+                            directory.hasService(network, withoutTasks(candidate)) && !isShortName(client, candidate))
+                    .forEach(candidate ->
+                            found.addAll(known(List.of(network), candidate, Optional.empty(), client.task())));
+        }
+        return found;
+    }
+
+    private boolean isShortName(Client client, String name) {
+        return client.stack()
+                .filter(stack -> name.contains("_")
+                        ? client.networks().stream()
+                                .anyMatch(network -> directory.hasService(network, stack + "_" + withoutTasks(name)))
+                        : !known(client.networks(), name, client.stack(), client.task())
+                                .isEmpty())
+                .isPresent();
+    }
+
+    private static String withoutTasks(String name) {
+        return name.startsWith(TASKS) ? name.substring(TASKS.length()) : name;
     }
 
     /** Resolves {@code NAME.NETWORK}. Both parts may contain dots. */

@@ -21,6 +21,7 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class Images {
     private final ContainerRuntime runtime;
     private final Semaphore pulls = new Semaphore(EngineLimits.PULLS_IN_FLIGHT, true);
+    private final ImageUsers users = new ImageUsers();
     private final AtomicLong names = new AtomicLong();
     /** Guarded by itself. */
     private final Map<Wanted, Pull> running = new HashMap<>();
@@ -79,6 +80,10 @@ public final class Images {
                 throw failure.get();
             }
         }
+    }
+
+    public ImageUsers users() {
+        return users;
     }
 
     /** Records that an image name may now refer to another image. */

@@ -1,0 +1,126 @@
+package io.stackctl.node.agent.task;
+
+import io.stackctl.node.docker.EngineVolumes;
+import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.node.docker.RuntimeFailure.Kind;
+import io.stackctl.node.docker.image.ImageUsers;
+import io.stackctl.node.docker.image.RegistryAccess;
+import io.stackctl.policy.Permission;
+import io.stackctl.policy.SpecPolicy;
+import io.stackctl.spec.AnonymousVolumes;
+import io.stackctl.spec.MountSpec;
+import io.stackctl.spec.Namespace;
+import io.stackctl.spec.StoredReference;
+import io.stackctl.view.TaskAssignment;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Checks a task that a client with the deploy role deployed against what only its node knows: the expanded mounts, the volumes that
+ * exist, and the images that are already present.
+ */
+record ScopeCheck(TaskRunnerContext tools, TaskAssignment task) {
+    private static final String REFUSED = "the deploy role does not permit this task: ";
+
+    /** The tag that the engine appends to a plugin name without a tag. */
+    private static final String LATEST = ":latest";
+
+    private Optional<SpecPolicy> policy() {
+        return task.spec().submitted().scope().map(SpecPolicy::new);
+    }
+
+    /** {@code expanded} has one mount for each of the spec's, in the same order. */
+    void mounts(List<MountSpec> expanded) throws RuntimeFailure {
+        var policy = policy();
+        var written = AnonymousVolumes.mounts(task.spec());
+        for (int i = 0; policy.isPresent() && i < written.size(); i++) {
+            var mount = expanded.get(i);
+            var violations = policy.get().checkMount(task.spec().name(), written.get(i), mount, existing(mount));
+            if (!violations.isEmpty()) {
+                throw new RuntimeFailure(
+                        Kind.REFUSED, REFUSED + violations.getFirst().text());
+            }
+        }
+    }
+
+    private Optional<MountSpec.Volume> existing(MountSpec mount) throws RuntimeFailure {
+        var volumes = tools.runtime().volumes();
+        return mount instanceof MountSpec.Volume volume && volume.name().isPresent() && volumes.isPresent()
+                ? volumes.get().find(volume.name().get()).map(found -> asMount(found, volume))
+                : Optional.empty();
+    }
+
+    private static MountSpec.Volume asMount(EngineVolumes.Volume found, MountSpec.Volume wanted) {
+        var driver = found.driver().equals(wanted.maker().name() + LATEST)
+                ? wanted.maker().name()
+                : found.driver();
+        return new MountSpec.Volume(
+                wanted.name(),
+                wanted.target(),
+                wanted.readOnly(),
+                wanted.noCopy(),
+                wanted.subpath(),
+                found.labels(),
+                Optional.of(new MountSpec.Driver(driver, found.options())));
+    }
+
+    /** Records that the task's stack may use the image, for example because it has just pulled it with its own credentials. */
+    void mayUse(String image) {
+        // Docker Hub's official images have no slash and are public. The managers check stored images.
+        if (ImageUsers.repository(image).contains("/") && !image.startsWith(StoredReference.PREFIX)) {
+            tools.images()
+                    .users()
+                    .add(
+                            image,
+                            Namespace.of(task.spec()).orElse(""),
+                            tools.logins().find(task.key().service(), image).isPresent());
+        }
+    }
+
+    /** Checks an image that is on the node. Another stack's credentials may have pulled it. */
+    void image(String image) throws RuntimeFailure {
+        var policy = policy().filter(scoped -> !scoped.covers(""));
+        if (policy.isEmpty()) {
+            mayUse(image);
+            return;
+        }
+        var repository = ImageUsers.repository(image);
+        var needs = new Permission(Permission.Kind.IMAGE, repository);
+        var local = tools.runtime().image(image);
+        if (local.isEmpty()
+                || image.startsWith(StoredReference.PREFIX)
+                || policy.get().allows(needs)
+                || policy.get().allows(new Permission(Permission.Kind.IMAGE, image))) {
+            return;
+        }
+        if (local.get().id().startsWith("sha256:" + image)) {
+            throw refused("the engine resolves " + image + " as the ID of an image; ", needs);
+        }
+        var users = tools.images().users();
+        // An image without a digest was built or loaded on this node, and not pulled.
+        if (!repository.contains("/") || local.get().digests().isEmpty() || users.usedBy(image, policy.get()::covers)) {
+            return;
+        }
+        var login = tools.logins().find(task.key().service(), image);
+        try {
+            var _ = tools.runtime().lookUp(image, login);
+            mayUse(image);
+        } catch (RuntimeFailure failure) {
+            if (failure.unreachable()) {
+                throw failure;
+            }
+            if (failure.kind() == Kind.LOGIN || users.usedWithCredentials(image)) {
+                throw refused(
+                        "image " + image
+                                + " is on this node, but its registry did not confirm that the service may pull it: "
+                                + RegistryAccess.words(failure) + "; " + RegistryAccess.remedy(image, login.isPresent())
+                                + ", or ",
+                        needs);
+            }
+        }
+    }
+
+    private static RuntimeFailure refused(String why, Permission needs) {
+        return new RuntimeFailure(Kind.REFUSED, REFUSED + why + "an admin can permit it with --allow " + needs.text());
+    }
+}

@@ -1,0 +1,50 @@
+package io.stackctl.policy;
+
+import io.stackctl.policy.Permission.Kind;
+import io.stackctl.spec.MountSpec;
+import io.stackctl.spec.Namespace;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** Checks a mount on its node, where templates are expanded and the engine knows what an existing volume really is. */
+record ExpandedMounts(String service, Predicate<String> permitted, Predicate<Permission> allowed) {
+    List<Violation> of(MountSpec written, MountSpec expanded, Optional<MountSpec.Volume> existing) {
+        var found = new ArrayList<>(HostAccess.of(service, expanded));
+        if (written instanceof MountSpec.Volume asWritten
+                && expanded instanceof MountSpec.Volume volume
+                && !isAllowed(asWritten)
+                && !isAllowed(volume)) {
+            volume.name()
+                    .filter(name -> Ownership.prefixLength(name, permitted) == 0
+                            || existing.filter(this::ofOutsideStack).isPresent())
+                    .ifPresent(name ->
+                            found.add(Violation.ofService(service, "volumes", volume.target(), Kind.VOLUME, name)));
+            existing.ifPresent(there -> found.addAll(HostAccess.of(service, volume, there.maker())));
+        }
+        var templates = HostAccess.of(service, written).stream()
+                .map(Violation::needs)
+                .filter(needs -> needs.value().contains(HostAccess.PLACEHOLDER) && allowed.test(needs))
+                .toList();
+        var expansions = HostAccess.of(service, expanded);
+        // An admin who allowed a template has allowed its expansions, unless one climbs out of the directory.
+        found.removeIf(violation -> expansions.contains(violation)
+                && templates.stream()
+                        .anyMatch(needs -> needs.kind() == violation.needs().kind())
+                && !HostAccess.climbs(violation.needs().value().replace(Permission.READ_ONLY, "")));
+        return found;
+    }
+
+    private boolean isAllowed(MountSpec.Volume volume) {
+        return volume.name()
+                .filter(name -> allowed.test(new Permission(Kind.VOLUME, name)))
+                .isPresent();
+    }
+
+    private boolean ofOutsideStack(MountSpec.Volume existing) {
+        return Optional.ofNullable(existing.labels().get(Namespace.LABEL))
+                .filter(permitted.negate())
+                .isPresent();
+    }
+}

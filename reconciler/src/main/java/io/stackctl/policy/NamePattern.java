@@ -1,0 +1,128 @@
+package io.stackctl.policy;
+
+import io.stackctl.spec.ServiceSpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * A superset of the texts that a template can expand to, on any node and in any slot. Plain placeholders are modeled. From the first
+ * other action on, the template can produce any text.
+ *
+ * @param fixed the text that every expansion starts with
+ * @param opaque whether the template has an action that is not modeled
+ */
+record NamePattern(String fixed, List<Step> steps, boolean opaque) {
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\{ *\\.([A-Za-z.]+) *}}");
+    private static final String ANY = "";
+    private static final String DIGITS = "0123456789";
+    private static final String ID = DIGITS + "abcdefghijklmnopqrstuvwxyz";
+
+    /** Bounds the cost of {@link #overlaps}. No file system accepts a longer volume name. */
+    private static final int LONGEST = 255;
+
+    /** One of the {@code characters}, or any number of them if it {@code repeats}. The empty text stands for all characters. */
+    record Step(String characters, boolean repeats) {
+        boolean meets(Step other) {
+            return characters.isEmpty()
+                    || other.characters.isEmpty()
+                    || characters.chars().anyMatch(character -> other.characters.indexOf(character) >= 0);
+        }
+    }
+
+    static NamePattern of(String template, ServiceSpec spec) {
+        var builder = new Builder();
+        var placeholder = PLACEHOLDER.matcher(template);
+        int position = 0;
+        for (int action = template.indexOf(HostAccess.PLACEHOLDER);
+                action >= 0;
+                action = template.indexOf(HostAccess.PLACEHOLDER, position)) {
+            var before = template.substring(position, action);
+            if (!placeholder.region(action, template.length()).lookingAt()) {
+                // An action that starts with "{{-" removes the white space before it.
+                return builder.text(before.stripTrailing()).open();
+            }
+            builder.text(before);
+            var slot = spec.mode().onEachNode() ? ID : DIGITS;
+            switch (placeholder.group(1)) {
+                case "Service.Name" -> builder.text(spec.name());
+                case "Task.Slot" -> builder.some(slot);
+                case "Task.Name" ->
+                    builder.text(spec.name() + ".").some(slot).text(".").some(ID);
+                case "Task.ID", "Service.ID", "Node.ID" -> builder.some(ID);
+                default -> {
+                    return builder.open();
+                }
+            }
+            position = placeholder.end();
+        }
+        return builder.text(template.substring(position)).closed();
+    }
+
+    static NamePattern literal(String name) {
+        return new Builder().text(name).closed();
+    }
+
+    static NamePattern startingWith(String prefix) {
+        return new Builder().text(prefix).open();
+    }
+
+    /** Whether some text matches both patterns. */
+    boolean overlaps(NamePattern other) {
+        if (!fixed.startsWith(other.fixed) && !other.fixed.startsWith(fixed)) {
+            return false;
+        }
+        int own = steps.size();
+        int others = other.steps.size();
+        // reached[i][j]: some text matches the first i steps of this pattern and the first j steps of the other.
+        var reached = new boolean[own + 2][others + 2];
+        reached[0][0] = true;
+        for (int i = 0; i <= own; i++) {
+            for (int j = 0; j <= others; j++) {
+                if (reached[i][j]) {
+                    boolean stays = i < own && steps.get(i).repeats();
+                    boolean otherStays = j < others && other.steps.get(j).repeats();
+                    reached[i + 1][j] |= stays;
+                    reached[i][j + 1] |= otherStays;
+                    if (i < own && j < others && steps.get(i).meets(other.steps.get(j))) {
+                        reached[stays ? i : i + 1][otherStays ? j : j + 1] = true;
+                    }
+                }
+            }
+        }
+        return reached[own][others];
+    }
+
+    private static final class Builder {
+        private final StringBuilder fixed = new StringBuilder();
+        private final List<Step> steps = new ArrayList<>();
+        private boolean varies;
+
+        Builder text(String text) {
+            for (int i = 0; i < text.length() && steps.size() <= LONGEST; i++) {
+                steps.add(new Step(String.valueOf(text.charAt(i)), false));
+                if (!varies) {
+                    fixed.append(text.charAt(i));
+                }
+            }
+            return this;
+        }
+
+        Builder some(String characters) {
+            varies = true;
+            steps.add(new Step(characters, false));
+            steps.add(new Step(characters, true));
+            return this;
+        }
+
+        NamePattern closed() {
+            return steps.size() > LONGEST ? open() : new NamePattern(fixed.toString(), List.copyOf(steps), false);
+        }
+
+        NamePattern open() {
+            var all = new ArrayList<>(steps.subList(0, Math.min(steps.size(), LONGEST)));
+            all.add(new Step(ANY, true));
+            return new NamePattern(fixed.toString(), List.copyOf(all), true);
+        }
+    }
+}

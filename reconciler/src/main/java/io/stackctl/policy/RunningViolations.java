@@ -1,0 +1,73 @@
+package io.stackctl.policy;
+
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Grant;
+import io.stackctl.cluster.OwningStack;
+import io.stackctl.cluster.Service;
+import io.stackctl.cluster.Trust;
+import io.stackctl.cluster.TrustRule;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Finds services that a client with the deploy role may have deployed, and that the policy would refuse now. */
+final class RunningViolations {
+    private final ClusterState state;
+    private final List<Trust.Client> clients;
+    private final List<Grant> grants;
+
+    private RunningViolations(ClusterState state, Trust trust) {
+        this.state = state;
+        this.clients = trust.clients();
+        this.grants = Stream.concat(
+                        clients.stream().map(Trust.Client::grant),
+                        trust.federation().rules().stream().map(TrustRule::grant))
+                .filter(grant -> grant.role() == Grant.Role.DEPLOY)
+                .distinct()
+                .toList();
+    }
+
+    static Stream<Violation> of(ClusterState state) {
+        return state.trust().stream().flatMap(trust -> {
+            var search = new RunningViolations(state, trust);
+            return state.services()
+                    .values()
+                    .filter(service -> !service.removing() && !service.preDeploy())
+                    .flatMap(search::of);
+        });
+    }
+
+    /** One violation of a service that every grant for its stack refuses. */
+    private Stream<Violation> of(Service service) {
+        var stack = OwningStack.of(state, service);
+        var covering = grants.stream().filter(grant -> grant.covers(stack)).toList();
+        if (covering.isEmpty() || deployedByAdmins(service)) {
+            return Stream.empty();
+        }
+        var byGrant = covering.stream()
+                .map(grant -> new SpecPolicy(grant).checkAsNew(state, state.spec(service)))
+                .toList();
+        return byGrant.stream().anyMatch(List::isEmpty)
+                ? Stream.empty()
+                : Stream.of(byGrant.getFirst().getFirst());
+    }
+
+    /** A spec from before log format 8 has no scope, so only the history of its stack can rule out the deploy role. */
+    private boolean deployedByAdmins(Service service) {
+        var revisions = service.stack().flatMap(state.stacks()::get).stream()
+                .flatMap(stack -> stack.revisions().stream())
+                .toList();
+        return state.spec(service).submitted().scope().isEmpty()
+                && revisions.stream().anyMatch(revision -> revision.services().containsValue(service.spec()))
+                && revisions.stream().allMatch(revision -> isAdmin(revision.caller()));
+    }
+
+    /** A revision without a caller is an automatic rollback, or older than roles. */
+    private boolean isAdmin(String caller) {
+        var named = clients.stream()
+                .filter(client -> caller.equals("cert:" + client.name()))
+                .toList();
+        return !caller.startsWith("cert:")
+                || (!named.isEmpty()
+                        && named.stream().allMatch(client -> client.grant().isAdmin()));
+    }
+}
