@@ -18,9 +18,15 @@ import java.util.TreeSet;
  * @param copies the nodes whose engine has a volume of this name
  * @param claims the node that holds the data of each replica
  * @param transfer present while a move or an import keeps tasks away from the volume
+ * @param owner the stack that last declared the volume as its own, or the empty string if it was last declared
+ *     external; absent if no declaration is recorded
  */
 public record LocalVolume(
-        String name, SortedMap<NodeId, Copy> copies, Table<Claim, NodeId> claims, Optional<Transfer> transfer) {
+        String name,
+        SortedMap<NodeId, Copy> copies,
+        Table<Claim, NodeId> claims,
+        Optional<Transfer> transfer,
+        Optional<String> owner) {
     /** The state of the volume on one node. */
     public enum Copy {
         /** Tasks are placed with it. */
@@ -59,6 +65,12 @@ public record LocalVolume(
         copies = Immutable.sorted((Map<NodeId, Copy>) copies);
     }
 
+    /** Creates a record without a declaration. */
+    public LocalVolume(
+            String name, SortedMap<NodeId, Copy> copies, Table<Claim, NodeId> claims, Optional<Transfer> transfer) {
+        this(name, copies, claims, transfer, Optional.empty());
+    }
+
     /** A volume that is on no node yet. */
     public static LocalVolume named(String name) {
         return new LocalVolume(name, Immutable.emptyMap(), Table.empty(), Optional.empty());
@@ -88,19 +100,23 @@ public record LocalVolume(
         }
         var changed = new TreeMap<>(copies);
         changed.put(node, copy);
-        return new LocalVolume(name, changed, claims, transfer);
+        return new LocalVolume(name, changed, claims, transfer, owner);
     }
 
     public LocalVolume with(Claim claim, NodeId node) {
-        return new LocalVolume(name, copies, claims.with(claim, node), transfer);
+        return new LocalVolume(name, copies, claims.with(claim, node), transfer, owner);
     }
 
     public LocalVolume with(Optional<Transfer> other) {
-        return new LocalVolume(name, copies, claims, other);
+        return new LocalVolume(name, copies, claims, other, owner);
+    }
+
+    public LocalVolume ownedBy(String stack) {
+        return new LocalVolume(name, copies, claims, transfer, Optional.of(stack));
     }
 
     public LocalVolume without(Claim claim) {
-        return new LocalVolume(name, copies, claims.without(claim), transfer);
+        return new LocalVolume(name, copies, claims.without(claim), transfer, owner);
     }
 
     /** Without the node's copy and the claims on it. */
@@ -111,7 +127,7 @@ public record LocalVolume(
         for (var claim : claimsOn(node)) {
             kept = kept.without(claim);
         }
-        return new LocalVolume(name, remaining, kept, transfer);
+        return new LocalVolume(name, remaining, kept, transfer, owner);
     }
 
     /** With the node's copy retired, and without the claims on it. */

@@ -153,9 +153,17 @@ public record Task(
                 && now.isBefore(notBefore);
     }
 
+    /** Returns why the task is not scheduled or cannot start, including a volume that its agent does not find. */
+    public Optional<String> obstacle() {
+        return status.error()
+                .filter(why -> alive() && why.startsWith(VOLUME_WAIT))
+                .or(() -> waiting);
+    }
+
     /** Returns why a node-local volume holds the task back; empty if none does. */
     public Optional<String> volumeWait() {
-        return waiting.filter(why -> staying() && why.startsWith(VOLUME_WAIT))
+        return obstacle()
+                .filter(why -> staying() && why.startsWith(VOLUME_WAIT))
                 .map(why -> why.substring(VOLUME_WAIT.length()));
     }
 

@@ -94,8 +94,7 @@ final class VolumeWarnings {
                 + " with options that differ from the compose file (" + String.join(", ", differences)
                 + "), and Docker does not update existing volumes. Rename the volume in the file, or recreate "
                 + "it and lose its data: run stackctl service rm " + String.join(" ", services)
-                + ", then docker volume rm " + volume + " on " + (nodes.size() == 1 ? "that node" : "those nodes")
-                + ", and deploy again";
+                + ", then stackctl volume rm --all " + volume + ", and deploy again";
     }
 
     /** The oldest known task that used a volume on a node, and how that task defined the volume. */

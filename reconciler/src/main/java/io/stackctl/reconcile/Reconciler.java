@@ -12,6 +12,7 @@ import java.util.Optional;
 public final class Reconciler {
     /** The stages run in this order, and each sees the changes of the earlier stages. */
     private static final List<Stage> STAGES = List.of(
+            new VolumeOwners(),
             new VolumeLocator(),
             new VolumeTransfers(),
             new Evacuator(),

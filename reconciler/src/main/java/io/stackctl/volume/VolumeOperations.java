@@ -14,6 +14,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -87,7 +88,7 @@ public final class VolumeOperations {
     /** Begins to write the volume on the node, which then holds a current copy. */
     public static Outcome beginImport(ClusterState state, String name, NodeId to, String id, Instant now) {
         var volume = state.volumes().get(name).orElseGet(() -> LocalVolume.named(name));
-        if (!volume.nodes().isEmpty() && !volume.isOn(to)) {
+        if (!volume.nodes().isEmpty() && !volume.isOn(to) && !hasCopyPerNode(state, volume)) {
             return refused("volume " + name + " is on " + VolumeReasons.names(state, volume.nodes())
                     + "; import it there, or first " + VolumeReasons.lost(name));
         }
@@ -96,6 +97,13 @@ public final class VolumeOperations {
         }
         return begin(
                 state, List.of(volume), new Transfer(id, Optional.empty(), to, now.plus(Limits.VOLUME_TRANSFER_LEASE)));
+    }
+
+    /** True for a global service's volume, and for one that may become that because no replica has used it. */
+    private static boolean hasCopyPerNode(ClusterState state, LocalVolume volume) {
+        var users = VolumeUsers.of(state);
+        return users.isGlobal(volume.name())
+                || (volume.claims().isEmpty() && users.of(volume.name()).isEmpty());
     }
 
     private static Outcome begin(ClusterState state, List<LocalVolume> volumes, Transfer transfer) {
@@ -169,7 +177,9 @@ public final class VolumeOperations {
         var transfer = volume.transfer().orElseThrow();
         var after = volume.with(Optional.empty()).with(transfer.to(), Copy.CURRENT);
         if (transfer.from().isEmpty()) {
-            return after;
+            // A global service's copy must not attract the replicas that use the volume elsewhere.
+            boolean beside = !volume.claims().isEmpty() && !volume.isOn(transfer.to());
+            return beside ? after.without(transfer.to()) : after;
         }
         for (var claim : volume.claimsOn(transfer.from().get())) {
             after = after.with(claim, transfer.to());
@@ -194,8 +204,23 @@ public final class VolumeOperations {
                         .toList());
     }
 
-    /** Releases the volume's location on the node. Its tasks then start with an empty volume, or with another copy. */
+    /** The nodes on which tasks that mount the volume wait, because it or another of their volumes has disappeared. */
+    public static SortedSet<NodeId> waitedForOn(ClusterState state, String name) {
+        var nodes = new TreeSet<NodeId>();
+        tasks(state, name, _ -> true)
+                .filter(task -> task.volumeWait().isPresent() && !lost(state, task))
+                .forEach(task -> task.node().ifPresent(nodes::add));
+        return nodes;
+    }
+
+    /**
+     * Releases the volume's location on the node. Its tasks then start with an empty volume, or with another copy. Tasks
+     * that already wait on the node keep that location: only the node has to accept that the data is gone.
+     */
     public static Outcome forget(ClusterState state, String name, NodeId node) {
+        if (waitedForOn(state, name).contains(node)) {
+            return new Outcome.Accepted(List.of());
+        }
         var volume = state.volumes().get(name).filter(known -> known.isOn(node));
         if (volume.isEmpty()) {
             return refused("volume " + name + " is not on node " + VolumeReasons.name(state, node));
@@ -232,13 +257,20 @@ public final class VolumeOperations {
 
     /** Drops the node's copy from the record, and the record with its last copy. */
     public static Outcome remove(ClusterState state, String name, NodeId node) {
+        return remove(state, name, node, false);
+    }
+
+    /** {@code untracked}: other nodes may have the volume without a location, so its owner must stay on record. */
+    public static Outcome remove(ClusterState state, String name, NodeId node, boolean untracked) {
         var obstacle = inUse(state, name, node);
         if (obstacle.isPresent()) {
             return refused(obstacle.get());
         }
         return new Outcome.Accepted(state.volumes().get(name).map(volume -> volume.without(node)).stream()
-                .<Change>map(
-                        rest -> rest.copies().isEmpty() ? new Change.RemoveVolume(name) : new Change.PutVolume(rest))
+                .<Change>map(rest ->
+                        rest.copies().isEmpty() && !(untracked && rest.owner().isPresent())
+                                ? new Change.RemoveVolume(name)
+                                : new Change.PutVolume(rest))
                 .toList());
     }
 

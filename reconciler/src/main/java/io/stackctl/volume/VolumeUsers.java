@@ -68,6 +68,11 @@ public final class VolumeUsers {
                 .toList();
     }
 
+    /** Whether a global service mounts the volume, which then has a copy on each of its nodes. */
+    public boolean isGlobal(String volume) {
+        return of(volume).stream().anyMatch(user -> user.spec().mode().onEachNode());
+    }
+
     /** The users that are placed with the volume on their own account. */
     Stream<User> pinned(String volume) {
         return of(volume).stream().filter(user -> user.mount().pins() && !user.derived());

@@ -33,7 +33,7 @@ class VolumeWarningsTest {
                 .satisfies(text -> assertThat(text)
                         .startsWith(
                                 "volume demo_data already exists on node-a with options that differ from the compose file (o, type)")
-                        .contains("stackctl service rm demo_db", "docker volume rm demo_data on that node")
+                        .contains("stackctl service rm demo_db", "stackctl volume rm --all demo_data")
                         .doesNotContain("hush"));
 
         one.deploy(changed);

@@ -52,6 +52,42 @@ class VolumeSelectionTest {
     }
 
     @Test
+    void deletingFollowsTheLatestDeclarationAfterAPlainRm() throws IOException {
+        List.of("shop_released", "shop_passed").forEach(name -> volumes.create(name, OF_SHOP));
+        volumes.create("shop_taken", Map.of());
+        var mounts = "[released:/released, taken:/taken%s]";
+        deploy(
+                "shop",
+                mounts.formatted(", passed:/passed"),
+                "{released: {}, passed: {}, taken: {external: true, name: shop_taken}}");
+        deploy("shop", mounts.formatted(""), "{released: {external: true, name: shop_released}, taken: {}}");
+        deploy("other", "[data:/data]", "{data: {name: shop_passed}}");
+        good("rm shop other");
+
+        good("rm --volumes --yes shop");
+        assertThat(volumes.byName).containsOnlyKeys("shop_released", "shop_passed");
+        good("rm --volumes --yes other");
+        assertThat(volumes.byName).containsOnlyKeys("shop_released");
+    }
+
+    @Test
+    void aGlobalServicesExternalVolumeIsKeptAndItsRecordGoesWithIt() throws IOException {
+        volumes.create("shop_data", OF_SHOP);
+        var file = Files.writeString(folder.resolve("shop.yml"), """
+                services:
+                  db: {image: alpine, volumes: [shop_data:/data], deploy: {mode: global, update_config: {monitor: 1ms}}}
+                volumes: {shop_data: {external: true}}
+                """);
+        good("deploy --resolve-image never -c " + file + " shop");
+        good("rm shop");
+
+        ProcessRun.of(cluster, "rm", "--volumes", "--yes", "shop");
+        assertThat(volumes.byName).containsOnlyKeys("shop_data");
+        good("volume rm --yes shop_data");
+        assertThat(cluster.state().volumes().isEmpty()).isTrue();
+    }
+
+    @Test
     void aTemplateDoesNotMakeAnExternalVolumeTheStacks() throws IOException {
         volumes.create("shop_db-1", OF_SHOP);
         volumes.create("archive", Map.of());

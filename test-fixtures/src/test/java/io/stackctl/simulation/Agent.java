@@ -24,6 +24,7 @@ final class Agent {
     ClusterState view = ClusterState.EMPTY;
     final AgentLease lease;
     final AgentEngine engine;
+    final AgentVolumes volumes = new AgentVolumes();
     /** Whether the node is reachable. */
     boolean connected = true;
     /** Whether the daemon is running. */
@@ -126,6 +127,12 @@ final class Agent {
 
     private void prepare(TaskKey key, Container container) {
         if (!daemon || !engine.answers || container.phase != Phase.ACCEPTED || container.stopping) {
+            return;
+        }
+        var obstacle = spec(key).flatMap(spec -> volumes.obstacle(spec, container.slot, node));
+        if (obstacle.isPresent()) {
+            send(() -> world.leader.report(node, key, Phase.ACCEPTED, obstacle));
+            prepareSoon(key, container);
             return;
         }
         if (Images.rejects(image(key))) {

@@ -2,6 +2,7 @@ package io.stackctl.simulation;
 
 import com.google.protobuf.ByteString;
 import io.stackctl.cluster.Change;
+import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.Service;
 import io.stackctl.node.control.api.RequestReader;
@@ -9,8 +10,10 @@ import io.stackctl.node.control.loop.Request;
 import io.stackctl.node.control.request.ContentRequests;
 import io.stackctl.node.control.request.ServiceRequests;
 import io.stackctl.node.control.request.StackRequests;
+import io.stackctl.node.control.volume.VolumeDiscovery;
 import io.stackctl.plan.Planned;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.volume.VolumeAdoption;
 import io.stackctl.wire.Pairs;
 import io.stackctl.wire.SpecCodec;
 import io.stackctl.wire.StackCodec;
@@ -23,6 +26,8 @@ import io.stackctl.wire.proto.ServiceConductMessage;
 import io.stackctl.wire.proto.UpdateServiceRequest;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** Runs a manager's real request handlers, from the client's message on, against the simulated cluster. */
 final class Handlers {
@@ -101,7 +106,19 @@ final class Handlers {
             Violation.unless(deployed.isPresent(), "the plan that diff showed is refused: %s", refusal);
             return deployed;
         }
-        return ask(RequestReader.read(message.build(), state));
+        return ask(findings(file.spec().services()).with(RequestReader.read(message.build(), state)));
+    }
+
+    /** The nodes report only the volumes that a test has created outside the cluster. */
+    private VolumeDiscovery.Findings findings(List<ServiceSpec> services) {
+        var found = new TreeMap<NodeId, SortedMap<String, VolumeAdoption.Found>>();
+        world.agents.forEach((node, agent) -> {
+            if (agent.up()) {
+                found.put(node, agent.volumes.foreign);
+            }
+        });
+        boolean any = world.agents.values().stream().anyMatch(agent -> !agent.volumes.foreign.isEmpty());
+        return new VolumeDiscovery.Findings(any ? services : List.of(), new VolumeAdoption.Survey(found));
     }
 
     ServiceRequests.Create create(ServiceSpec spec, boolean withCredentials) {

@@ -31,7 +31,7 @@ final class Leader {
     /** The most ticks allowed at one instant. More means that the reconciler does not converge. */
     private static final int TICKS = 40;
 
-    private record Report(NodeId node, TaskKey task, Phase phase) {}
+    private record Report(NodeId node, TaskKey task, Phase phase, Optional<String> error) {}
 
     /** Whether invariants see each change of a task. */
     boolean traced = true;
@@ -67,7 +67,11 @@ final class Leader {
     }
 
     void report(NodeId node, TaskKey task, Phase phase) {
-        reports.add(new Report(node, task, phase));
+        report(node, task, phase, Optional.empty());
+    }
+
+    void report(NodeId node, TaskKey task, Phase phase, Optional<String> error) {
+        reports.add(new Report(node, task, phase, error));
         hears(node);
         news = true;
     }
@@ -188,7 +192,15 @@ final class Leader {
     }
 
     private Optional<Task> heard(ClusterState draft, Report report) {
-        var status = Status.of(report.phase(), world.now, "reported");
+        var status = new Status(
+                report.phase(),
+                world.now,
+                "reported",
+                report.error(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of());
         return draft.tasks()
                 .get(report.task())
                 .filter(task -> task.node().equals(Optional.of(report.node())))

@@ -16,9 +16,12 @@ import io.stackctl.plan.PlacementPreview;
 import io.stackctl.plan.ServiceOperations.Operation;
 import io.stackctl.plan.StackPlan;
 import io.stackctl.spec.Immutable;
+import io.stackctl.volume.VolumeAdoption.Found;
+import io.stackctl.volume.VolumeCondition;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -276,6 +279,70 @@ class VolumePlacementTest {
         assertThat(volume("a_data").nodes()).containsExactly(new NodeId("n2"));
         steps.deploy("db good:3 replicas=1 volume=data");
         assertThat(nodes("db")).containsExactly("n2");
+    }
+
+    @Test
+    void aVolumeThatExistsBeforehandIsUsedWhereItHasData() {
+        disk("n1").foreign.put("a_data", Found.EMPTY);
+        disk("n2").foreign.put("a_data", Found.DATA);
+        disk("n1").foreign.put("a_logs", Found.EMPTY);
+
+        assertThat(steps.refused(deploy(file("a", "db good:1 replicas=1 volume=data node=n0"), 0)))
+                .contains("n2: holds volume a_data");
+        assertThat(steps.world.state.volumes().isEmpty()).isTrue();
+        steps.deploy("db good:1 replicas=1 volume=data", "log good:2 replicas=1 volume=logs");
+        assertThat(nodes("db")).containsExactly("n2");
+        assertThat(nodes("log")).containsExactly("n1");
+    }
+
+    @Test
+    void ofSeveralExistingCopiesOneIsUsedOnlyIfTheFileDecidesWhich() {
+        for (var node : List.of("n1", "n2")) {
+            disk(node).foreign.put("a_data", Found.DATA);
+            disk(node).foreign.put("a_logs", Found.DATA);
+        }
+
+        assertThat(steps.refused(deploy(file("a", "db good:1 replicas=1 volume=data"), 0)))
+                .contains("a_data already has data on n1, n2", "stackctl volume move --use-existing a_data NODE");
+        steps.deploy("db good:1 replicas=1 volume=data node=n2", "log good:2 replicas=2 volume=logs");
+        assertThat(volume("a_data").nodes()).containsExactly(new NodeId("n2"));
+        assertThat(nodes("log")).containsExactly("n1", "n2");
+    }
+
+    @Test
+    void aVolumeThatIsOnlyReadTiesNothingDownIfEveryNodeHasIt() {
+        List.of("n0", "n1", "n2").forEach(node -> disk(node).foreign.put("a_data", Found.DATA));
+        disk("n2").foreign.put("a_logs", Found.DATA);
+        steps.deploy("web good:1 replicas=2 volume=data read-only", "log good:2 replicas=2 volume=logs read-only");
+
+        assertThat(volume("a_data").copies()).isEmpty();
+        assertThat(nodes("log")).containsExactly("n2", "n2");
+    }
+
+    @Test
+    void aTaskWaitsOnItsNodeForAVolumeThatHasDisappeared() {
+        steps.deploy("db good:1 replicas=1 volume=data");
+        steps.accepted(new OperatorCommand.Operate(Operation.STOP, "a", "db"));
+        steps.scenario.comesToRest();
+        disk("n0").lost.put("a_data", VolumeCondition.MISSING);
+        steps.accepted(new OperatorCommand.Operate(Operation.START, "a", "db"));
+        steps.accepted(new OperatorCommand.Wait(15_000));
+
+        assertThat(waits())
+                .singleElement()
+                .asString()
+                .contains("volume a_data has disappeared from node n0", "stackctl volume forget --node n0 a_data");
+        steps.accepted(new OperatorCommand.ForgetVolume("a_data"));
+        disk("n0").lost.clear();
+        steps.scenario.comesToRest();
+        assertThat(waits()).isEmpty();
+        assertThat(nodes("db")).containsExactly("n0");
+        assertThat(volume("a_data").nodes()).containsExactly(new NodeId("n0"));
+        steps.refused(new OperatorCommand.ForgetVolume("a_data"));
+    }
+
+    private AgentVolumes disk(String node) {
+        return Objects.requireNonNull(steps.world.agents.get(new NodeId(node))).volumes;
     }
 
     private StackPlan plan(String... services) {

@@ -102,7 +102,7 @@ public final class Agent implements AutoCloseable {
         this.clients = new ClientRequests(
                 new TaskLogs(settings.owner().node(), link, worker, runtime),
                 new TaskCommands(link, worker, runtime, worker.processes()),
-                new VolumeCommands(link, runtime));
+                new VolumeCommands(link, runtime, worker.volumes()));
         this.ways = new ConnectivityProber(settings.owner().node(), ProbeLimits.PORT, plane::encryptedWay);
         this.host = new HostProber(plane::holder, plane::firewallFaults);
         this.images = link.channel()

@@ -7,6 +7,7 @@ import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.volume.ArchiveReader;
 import io.stackctl.node.volume.StagedCopy;
 import io.stackctl.node.volume.TreeDigest;
+import io.stackctl.node.volume.UsedVolumes;
 import io.stackctl.node.volume.VolumeDirectory;
 import io.stackctl.wire.ArchiveChecksum;
 import io.stackctl.wire.Pairs;
@@ -21,7 +22,7 @@ import java.time.Duration;
 import java.util.function.Predicate;
 
 /** Carries out one volume order on a command stream. */
-record VolumeAccess(EngineVolumes engine, CommandStream stream) {
+record VolumeAccess(EngineVolumes engine, UsedVolumes used, CommandStream stream) {
     /** The time for measuring all volumes of a listing. Those that are not reached have no size. */
     private static final Duration MEASURING = Duration.ofSeconds(8);
 
@@ -47,6 +48,9 @@ record VolumeAccess(EngineVolumes engine, CommandStream stream) {
                         .filter(user -> user.running() && !user.task())
                         .forEach(user -> message.addContainers(user.name()));
             }
+            if (query.getDiscover()) {
+                message.setShared(!volume.onNodeDisk()).setEmpty(isKnownEmpty(volume));
+            }
             if (query.getSizes()) {
                 try {
                     VolumeDirectory.of(volume)
@@ -57,6 +61,14 @@ record VolumeAccess(EngineVolumes engine, CommandStream stream) {
                 }
             }
             send(ExecOutput.newBuilder().setVolume(message));
+        }
+    }
+
+    private static boolean isKnownEmpty(EngineVolumes.Volume volume) {
+        try {
+            return VolumeDirectory.of(volume).isEmpty();
+        } catch (IOException _) {
+            return false;
         }
     }
 
@@ -101,6 +113,7 @@ record VolumeAccess(EngineVolumes engine, CommandStream stream) {
             requireWritable(order, directory);
             staged.activate();
         }
+        used.accept(order.getName());
     }
 
     void remove(String name) throws RuntimeFailure, IOException {
@@ -111,6 +124,7 @@ record VolumeAccess(EngineVolumes engine, CommandStream stream) {
                     + volume.get().driver() + "; remove it with `docker volume rm`");
         }
         engine.remove(name);
+        used.forget(name);
     }
 
     private void requireWritable(VolumeWrite order, VolumeDirectory directory) throws RuntimeFailure, IOException {

@@ -5,12 +5,14 @@ import io.stackctl.node.agent.link.ManagerLink.LinkBroken;
 import io.stackctl.node.docker.ContainerRuntime;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.limits.AgentLimits;
+import io.stackctl.node.volume.UsedVolumes;
 import io.stackctl.wire.proto.ExecOutput;
 import io.stackctl.wire.proto.ExecRequest;
 import io.stackctl.wire.proto.VolumeOrder;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -26,12 +28,14 @@ final class VolumeCommands {
 
     private final ManagerLink link;
     private final ContainerRuntime runtime;
+    private final UsedVolumes used;
     private final Map<String, Thread> running = new ConcurrentHashMap<>();
     private final Set<String> writing = new HashSet<>();
 
-    VolumeCommands(ManagerLink link, ContainerRuntime runtime) {
+    VolumeCommands(ManagerLink link, ContainerRuntime runtime, UsedVolumes used) {
         this.link = link;
         this.runtime = runtime;
+        this.used = used;
     }
 
     /** Starts the order without blocking. A virtual thread would occupy its carrier while it waits for a pipe. */
@@ -73,12 +77,18 @@ final class VolumeCommands {
                 throw new IOException("the node is already running " + AgentLimits.COMMANDS + " volume operations");
             }
             var engine = runtime.volumes().orElseThrow(() -> new IOException("the node's runtime has no volumes"));
-            var access = new VolumeAccess(engine, stream);
+            var access = new VolumeAccess(engine, used, stream);
             switch (order.getKindCase()) {
-                case LIST -> access.list(order.getList());
+                case LIST -> {
+                    if (order.getList().getIntact()) {
+                        requireIntact(order.getList().getNamesList());
+                    }
+                    access.list(order.getList());
+                }
                 case READ -> access.read(order.getRead());
                 case WRITE -> exclusively(order.getWrite().getName(), () -> access.write(order.getWrite()));
                 case REMOVE -> exclusively(order.getRemove(), () -> access.remove(order.getRemove()));
+                case ACCEPT -> exclusively(order.getAccept(), () -> used.accept(order.getAccept()));
                 case KIND_NOT_SET -> throw new IOException("the daemon is too old for this operation; upgrade it");
             }
             return ExecOutput.newBuilder().setExitCode(0).build();
@@ -86,6 +96,17 @@ final class VolumeCommands {
             return ExecOutput.newBuilder()
                     .setRefused(String.valueOf(failure.getMessage()))
                     .build();
+        }
+    }
+
+    /** Keeps an empty replacement from being moved or backed up as if it were the data. */
+    private void requireIntact(List<String> names) throws RuntimeFailure, IOException {
+        for (var name : names) {
+            var obstacle =
+                    used.condition(name).obstacle(name, runtime.describe().hostname());
+            if (obstacle.isPresent()) {
+                throw new IOException(obstacle.get());
+            }
         }
     }
 

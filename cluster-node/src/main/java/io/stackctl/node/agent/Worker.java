@@ -34,6 +34,7 @@ import io.stackctl.node.docker.image.Images;
 import io.stackctl.node.docker.mount.SecretFiles;
 import io.stackctl.node.limits.AgentLimits;
 import io.stackctl.node.limits.Limits;
+import io.stackctl.node.volume.UsedVolumes;
 import io.stackctl.spec.Immutable;
 import io.stackctl.view.AssignedFile.ContentKey;
 import io.stackctl.view.NetworkAssignment;
@@ -94,7 +95,8 @@ public final class Worker implements AutoCloseable {
             Reporter reporter,
             Leases leases,
             InstantSource clock,
-            TaskSockets sockets) {
+            TaskSockets sockets,
+            UsedVolumes volumes) {
         return new Worker(new TaskRunnerContext(
                 owner,
                 runtime,
@@ -113,7 +115,12 @@ public final class Worker implements AutoCloseable {
                 TaskRunnerContext.Retry.USUAL,
                 new Semaphore(AgentLimits.STARTS_IN_FLIGHT, true),
                 Files::exists,
-                sockets));
+                sockets,
+                volumes));
+    }
+
+    UsedVolumes volumes() {
+        return tools.volumes();
     }
 
     Images images() {

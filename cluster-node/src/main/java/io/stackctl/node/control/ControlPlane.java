@@ -50,6 +50,7 @@ import io.stackctl.node.control.session.CertificateService;
 import io.stackctl.node.control.session.CommandBroker;
 import io.stackctl.node.control.session.LogBroker;
 import io.stackctl.node.control.session.RenewalService;
+import io.stackctl.node.control.volume.VolumeDiscovery;
 import io.stackctl.node.control.volume.VolumeService;
 import io.stackctl.node.limits.PollIntervals;
 import io.stackctl.node.metrics.ManagerMetricsSnapshot;
@@ -162,6 +163,7 @@ public final class ControlPlane implements AutoCloseable {
                 diagnosis,
                 new ReachableManagers(peers.quorum()),
                 new PortCheck(publisher::state, agents.hosts()),
+                new VolumeDiscovery(publisher, agents, running),
                 this::checkDemotion);
         this.ways = new ConnectivityService(publisher::state, agents.survey(), agents.hosts());
         this.freshness = new Freshness(peers.quorum());

@@ -108,6 +108,9 @@ public final class AgentLimits {
     /** Maximum length of a reported sync error. */
     public static final int SYNC_ERROR_LENGTH = 500;
 
+    /** How often a task checks again for a volume that has disappeared. */
+    public static final Duration VOLUME_POLL = Duration.ofSeconds(1);
+
     /** Delay before the second attempt to open a session. It doubles with each further attempt. */
     public static final Duration RECONNECT_FIRST = Duration.ofMillis(100);
 

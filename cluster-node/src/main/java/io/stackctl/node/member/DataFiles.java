@@ -24,6 +24,11 @@ final class DataFiles {
         return dataDirectory.resolve(Membership.AGENT).resolve("lease");
     }
 
+    /** The directory that lists the volumes in which tasks have data. */
+    static Path volumes(Path dataDirectory) {
+        return dataDirectory.resolve(Membership.AGENT).resolve("volumes");
+    }
+
     /** Removes a former node's Raft log, snapshots, keys and desired state. Keeps its identity. */
     static void wipe(Path dataDirectory) throws StoreException {
         try {

@@ -41,6 +41,7 @@ import io.stackctl.node.trust.NodeCertificate;
 import io.stackctl.node.trust.NodeCredentials;
 import io.stackctl.node.trust.PeerAddress;
 import io.stackctl.node.trust.TrustException;
+import io.stackctl.node.volume.UsedVolumes;
 import io.stackctl.spec.Immutable;
 import io.stackctl.view.NetworkAssignment;
 import io.stackctl.view.NodePicture;
@@ -136,7 +137,8 @@ public final class Membership implements AutoCloseable {
                 reporter,
                 leases,
                 InstantSource.system(),
-                new ClusterSockets(config.engine(), config.dockerSocket()));
+                new ClusterSockets(config.engine(), config.dockerSocket()),
+                new UsedVolumes(DataFiles.volumes(config.dataDirectory()), runtime.volumes()));
         this.certificate = new OwnCertificate(loops, found);
         this.manager = manages(found)
                 ? Optional.of(new ManagerRole(

@@ -10,7 +10,8 @@ import java.util.stream.Stream;
  * {@code user} namespace, or names that are not UTF-8.
  */
 final class Tar {
-    /** ACLs are copied as extended attributes, which keeps their IDs numeric. SELinux labels belong to the host. */
+    /** ACLs are copied as extended attributes, which keeps their IDs numeric. SELinux labels belong to the host, and
+     * Linux cannot store the attributes that macOS adds. */
     private static final List<String> COMMON = List.of(
             "tar",
             "--file=-",
@@ -18,7 +19,8 @@ final class Tar {
             "--numeric-owner",
             "--xattrs",
             "--xattrs-include=*",
-            "--xattrs-exclude=security.selinux");
+            "--xattrs-exclude=security.selinux",
+            "--xattrs-exclude=com.apple.*");
 
     private Tar() {}
 

@@ -28,6 +28,7 @@ import io.stackctl.node.docker.Owner;
 import io.stackctl.node.docker.image.Images;
 import io.stackctl.node.docker.mount.SecretFiles;
 import io.stackctl.node.limits.AgentLimits;
+import io.stackctl.node.volume.UsedVolumes;
 import io.stackctl.view.AssignedFile.ContentKey;
 import io.stackctl.view.NodePicture;
 import java.io.IOException;
@@ -130,7 +131,8 @@ public final class WorkerFixture implements AutoCloseable {
                 new TaskRunnerContext.Retry(ENGINE_TRIES, Duration.ofMillis(1), Duration.ofMillis(5)),
                 new Semaphore(AgentLimits.STARTS_IN_FLIGHT),
                 path -> !missingPaths.contains(path),
-                TaskSockets.UNCHANGED);
+                TaskSockets.UNCHANGED,
+                UsedVolumes.NONE);
     }
 
     /** Simulates a daemon restart, which loses all in-memory state. */

@@ -44,6 +44,7 @@ import io.stackctl.node.control.session.AgentSession;
 import io.stackctl.node.control.session.AssignmentSlots;
 import io.stackctl.node.control.session.CommandBroker;
 import io.stackctl.node.control.session.LogBroker;
+import io.stackctl.node.control.volume.VolumeDiscovery;
 import io.stackctl.node.store.LogFormat;
 import io.stackctl.node.trust.Authority;
 import io.stackctl.reconcile.Memo;
@@ -112,7 +113,8 @@ public final class ControlPlaneFixture implements AutoCloseable {
         var broker = new LogBroker();
         var leader = new LeaderAddress(NODE, loop, publisher, Optional::empty, _ -> Optional.empty());
         var peers = Peers.none(NODE);
-        var agents = new AgentService(publisher, loop, broker, new CommandBroker(), leader, peers);
+        var commandBroker = new CommandBroker();
+        var agents = new AgentService(publisher, loop, broker, commandBroker, leader, peers);
         var logs = new TaskLogs(publisher, agents, broker, ids, loop::leadership);
         var digests = new ImageDigests((_, _) -> Optional.empty());
         var locks = new StackLocks(loop::leadership, InstantSource.system());
@@ -134,6 +136,7 @@ public final class ControlPlaneFixture implements AutoCloseable {
                 diagnosis,
                 new ReachableManagers(peers.quorum()),
                 new PortCheck(publisher::state, agents.hosts()),
+                new VolumeDiscovery(publisher, agents, commandBroker),
                 _ -> {});
         server = served(control);
         channel = client();

@@ -66,6 +66,13 @@ class StagedCopyTest {
     }
 
     @Test
+    void theAttributesThatMacOsAddsAreSkipped() throws Exception {
+        shell("echo a > a; tar --format=posix --pax-option=SCHILY.xattr.com.apple.provenance:=x -cf test.tar a");
+        extract(Files.readAllBytes(root.resolve("test.tar")));
+        assertThat(volume.path().resolve("a")).hasContent("a");
+    }
+
+    @Test
     void otherDataIsRefused() {
         assertThatThrownBy(() -> extract("not an archive\n".repeat(50_000).getBytes(StandardCharsets.UTF_8)))
                 .hasMessageContaining("does not look like a tar archive");

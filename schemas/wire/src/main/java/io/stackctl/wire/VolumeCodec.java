@@ -24,6 +24,7 @@ public final class VolumeCodec {
                         .setSlot(claim.slot())
                         .setNode(node.value())));
         volume.transfer().map(VolumeCodec::toMessage).ifPresent(message::setTransfer);
+        volume.owner().ifPresent(message::setOwner);
         return message.build();
     }
 
@@ -59,7 +60,8 @@ public final class VolumeCodec {
                 Decoding.rows(
                         message.getCopiesList(), copy -> new NodeId(copy.getNode()), copy -> read(copy.getState())),
                 claims,
-                Decoding.when(message.hasTransfer(), message.getTransfer(), VolumeCodec::read));
+                Decoding.when(message.hasTransfer(), message.getTransfer(), VolumeCodec::read),
+                Decoding.when(message.hasOwner(), message.getOwner(), owner -> owner));
     }
 
     private static LocalVolume.Copy read(VolumeCopyStateMessage state) throws DecodeException {

@@ -79,7 +79,7 @@ public final class ProgressEvents {
         } else if (task.phase() == Phase.COMPLETE && earlier.map(Task::alive).orElse(true)) {
             found.add(ProgressEvent.of(name, label(task, after.nodes()) + "  completed" + took(task)));
         } else if (newlyHeldUp(earlier, task)) {
-            String why = task.waiting().map(TaskDescriptions::oneLine).orElse("");
+            String why = task.obstacle().map(TaskDescriptions::oneLine).orElse("");
             found.add(ProgressEvent.of(name, label(task, after.nodes()) + "  pending: " + why));
         }
     }
@@ -88,9 +88,9 @@ public final class ProgressEvents {
     private boolean newlyHeldUp(Optional<Task> earlier, Task task) {
         boolean delayed = task.attempts().total() > 0 && task.notBefore().isAfter(after.at());
         return task.alive()
-                && task.waiting().isPresent()
-                && !delayed
-                && !earlier.flatMap(Task::waiting).equals(task.waiting());
+                && task.obstacle().isPresent()
+                && (!delayed || task.volumeWait().isPresent())
+                && !earlier.flatMap(Task::obstacle).equals(task.obstacle());
     }
 
     private void progress(ServiceState service, Optional<Progress> earlier) {

@@ -151,7 +151,10 @@ public record ServiceHealth(Level level, String state, String reason, Optional<T
                             && task.waiting()
                                     .filter(why -> !why.equals(RESTART_DELAY))
                                     .isPresent())
-                    .map(task -> plain(level, "cannot be placed", task.waiting().orElseThrow()));
+                    .map(task -> plain(level, "cannot be placed", task.waiting().orElseThrow()))
+                    .or(() -> newest(task -> task.volumeWait().isPresent())
+                            .map(task ->
+                                    plain(level, "cannot start", task.obstacle().orElseThrow())));
         }
 
         private Optional<ServiceHealth> failedRun() {

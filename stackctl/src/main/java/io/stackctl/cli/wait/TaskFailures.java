@@ -42,7 +42,7 @@ final class TaskFailures {
             // A task that stopped a rollout without having ended missed the progress deadline.
             if (!first.phase().failure() && first.phase() != Phase.COMPLETE) {
                 return "a task was not serving within x-progress-deadline"
-                        + first.waiting()
+                        + first.obstacle()
                                 .map(why -> ": " + TaskDescriptions.oneLine(why))
                                 .orElse("");
             }

@@ -20,6 +20,7 @@ import io.stackctl.node.agent.task.TaskSockets;
 import io.stackctl.node.docker.engine.DockerRuntime;
 import io.stackctl.node.docker.mount.SecretFiles;
 import io.stackctl.node.limits.AgentLimits;
+import io.stackctl.node.volume.UsedVolumes;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -79,7 +80,8 @@ class DockerCommandsTest {
                 reporter,
                 leases,
                 InstantSource.system(),
-                TaskSockets.UNCHANGED);
+                TaskSockets.UNCHANGED,
+                UsedVolumes.NONE);
         var disk = new LocalState(directory.resolve("assignment"));
         follower = new DesiredStateApplier(worker, reporter, _ -> dataPlaneUpdates.incrementAndGet(), disk, _ -> {});
         worker.start();

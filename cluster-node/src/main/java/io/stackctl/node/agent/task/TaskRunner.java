@@ -38,6 +38,7 @@ public final class TaskRunner implements Runnable {
     private final TaskContainer own;
     private final ContainerStart start;
     private final TaskHooks hooks;
+    private final TaskVolumes volumes;
     private boolean adopted;
     /** How long to wait for a signal before checking again anyway. */
     private Optional<Duration> pause = Optional.empty();
@@ -76,6 +77,7 @@ public final class TaskRunner implements Runnable {
         this.start = new ContainerStart(tools, outage);
         this.hooks = new TaskHooks(tools, inbox::signal);
         this.tracker = new TaskStatusTracker(tools.clock(), this::report, recorded);
+        this.volumes = new TaskVolumes(tools, tracker);
     }
 
     /** Passes new orders from the managers. May be called from any thread. */
@@ -165,6 +167,9 @@ public final class TaskRunner implements Runnable {
         adopted = true;
         var recorded = tracker.status();
         if (found.isPresent()) {
+            if (found.get().condition() != Condition.CREATED) {
+                volumes.remember(orders.assignment());
+            }
             tracker.is(Statuses.adopted(recorded, found.get(), tools.clock().instant()));
         } else if (!recorded.phase().terminal() && recorded.phase().compareTo(Phase.STARTING) >= 0) {
             lost(orders);
@@ -180,7 +185,7 @@ public final class TaskRunner implements Runnable {
     }
 
     private Next prepare(Orders orders) throws RuntimeFailure, InterruptedException {
-        if (!orders.confirmed()) {
+        if (!orders.confirmed() || waitsForVolume(orders.assignment())) {
             return Next.SIGNAL;
         }
         waitsForPicture = true;
@@ -204,6 +209,15 @@ public final class TaskRunner implements Runnable {
                 yield Next.AGAIN;
             }
         };
+    }
+
+    /** Polls, because the volume can return without an event, as when its disk is mounted late. */
+    private boolean waitsForVolume(TaskAssignment task) throws RuntimeFailure {
+        boolean waits = volumes.holdBack(task);
+        if (waits) {
+            pause = Optional.of(AgentLimits.VOLUME_POLL);
+        }
+        return waits;
     }
 
     /** The container may wait here for a long time, during which a prune removes it or an operator starts it. */
@@ -245,6 +259,10 @@ public final class TaskRunner implements Runnable {
     }
 
     private Next start(TaskAssignment task, ContainerState container) throws RuntimeFailure, InterruptedException {
+        // Creating the container has recreated a volume that disappeared after the first check.
+        if (waitsForVolume(task)) {
+            return Next.SIGNAL;
+        }
         var obstacle = start.obstacle(task);
         if (obstacle.isEmpty()) {
             obstacle = hooks.beforeStart(task, container);
@@ -253,6 +271,7 @@ public final class TaskRunner implements Runnable {
             tracker.says(obstacle.get());
             return Next.SIGNAL;
         }
+        volumes.remember(task);
         start.run(task, container);
         return Next.AGAIN;
     }

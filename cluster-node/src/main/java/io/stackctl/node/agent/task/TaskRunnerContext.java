@@ -9,6 +9,7 @@ import io.stackctl.node.docker.image.Images;
 import io.stackctl.node.docker.mount.SecretFiles;
 import io.stackctl.node.limits.AgentLimits;
 import io.stackctl.node.limits.Limits;
+import io.stackctl.node.volume.UsedVolumes;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -39,7 +40,8 @@ public record TaskRunnerContext(
         Retry retry,
         Semaphore starts,
         Predicate<Path> onDisk,
-        TaskSockets sockets) {
+        TaskSockets sockets,
+        UsedVolumes volumes) {
     /** The retry policy for engine calls. */
     public record Retry(int tries, Duration first, Duration longest) {
         public static final Retry USUAL =

@@ -18,6 +18,7 @@ import io.stackctl.node.control.request.Certificates;
 import io.stackctl.node.control.request.StackRequests;
 import io.stackctl.node.control.rpc.Outbox;
 import io.stackctl.node.control.rpc.Replies;
+import io.stackctl.node.control.volume.VolumeDiscovery;
 import io.stackctl.node.limits.PollIntervals;
 import io.stackctl.node.trust.Principal;
 import io.stackctl.plan.ObjectKind;
@@ -126,6 +127,7 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
             Diagnosis diagnosis,
             ReachableManagers managers,
             PortCheck ports,
+            VolumeDiscovery volumes,
             DemotionCheck demotions) {
         this.managers = managers;
         this.leader = leader;
@@ -133,11 +135,11 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
         this.self = self;
         this.publisher = publisher;
         this.loop = loop;
-        this.deploys = new DeployCalls(publisher, loop, digests, ports);
+        this.deploys = new DeployCalls(publisher, loop, digests, ports, volumes);
         this.logs = logs;
         this.locks = locks;
         var parts = new StackParts(loop, (id, stack) -> write(id, List.of(stack), "", TOOL, "deploy"));
-        this.services = new ServiceCalls(publisher, loop, digests, parts, ports);
+        this.services = new ServiceCalls(publisher, loop, digests, parts, ports, volumes);
         this.contents = new ContentCalls(publisher, loop, parts);
         this.networks = new NetworkCalls(publisher, loop, parts);
         this.clients = new ClientCertificateCalls(publisher, loop, certificates, InstantSource.system());

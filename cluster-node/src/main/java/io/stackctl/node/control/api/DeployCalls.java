@@ -10,6 +10,7 @@ import io.stackctl.node.control.loop.QuarantineRetry;
 import io.stackctl.node.control.probe.BindCheck;
 import io.stackctl.node.control.probe.PortCheck;
 import io.stackctl.node.control.rpc.Replies;
+import io.stackctl.node.control.volume.VolumeDiscovery;
 import io.stackctl.node.trust.Principal;
 import io.stackctl.plan.Planned;
 import io.stackctl.policy.Permission;
@@ -30,12 +31,14 @@ final class DeployCalls {
     private final ControlLoop loop;
     private final ImageDigests digests;
     private final PortCheck ports;
+    private final VolumeDiscovery volumes;
 
-    DeployCalls(Publisher publisher, ControlLoop loop, ImageDigests digests, PortCheck ports) {
+    DeployCalls(Publisher publisher, ControlLoop loop, ImageDigests digests, PortCheck ports, VolumeDiscovery volumes) {
         this.publisher = publisher;
         this.loop = loop;
         this.digests = digests;
         this.ports = ports;
+        this.volumes = volumes;
     }
 
     DeployReply deploy(DeployRequest message) throws StatusException, DecodeException, InterruptedException {
@@ -45,21 +48,30 @@ final class DeployCalls {
                 ? List.<String>of()
                 : ports.check(read.request().id(), stack.services());
         var binds = checkBinds(message, stack, () -> read.request().preview(publisher.state()));
-        var deployed = Replies.await(loop.ask(new QuarantineRetry<>(read.request(), stack.name())));
+        var found = volumes.find(stack.services());
+        var notes = found.notes(publisher.state());
+        var deployed = Replies.await(loop.ask(new QuarantineRetry<>(found.with(read.request()), stack.name())));
         return DeployReplies.reply(deployed, stack.name(), read.unchecked(), publisher.state()).toBuilder()
                 .addAllWarnings(taken)
                 .addAllWarnings(binds)
+                .addAllWarnings(notes)
                 .build();
     }
 
     PlanMessage preview(DeployRequest message) throws StatusException, DecodeException, InterruptedException {
-        var plan = DeployReplies.preview(message, publisher.state(), digests);
-        var findings = binds(message, SpecCodec.fromMessage(message.getStack()));
+        var stack = SpecCodec.fromMessage(message.getStack());
+        var found = volumes.find(stack.services());
+        var state = publisher.state();
+        var plan = DeployReplies.preview(message, found.located(state), digests);
+        var findings = binds(message, stack);
         if (findings.refusal().isPresent()) {
             throw Replies.refused(findings.refusal().get());
         }
         return message.getTakesWarnings()
-                ? plan.toBuilder().addAllWarnings(findings.partial()).build()
+                ? plan.toBuilder()
+                        .addAllWarnings(findings.partial())
+                        .addAllWarnings(found.notes(state))
+                        .build()
                 : plan;
     }
 

@@ -8,6 +8,7 @@ import io.stackctl.node.control.probe.PortCheck;
 import io.stackctl.node.control.request.Lookup;
 import io.stackctl.node.control.request.ServiceRequests;
 import io.stackctl.node.control.rpc.Replies;
+import io.stackctl.node.control.volume.VolumeDiscovery;
 import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.proto.CreateServiceRequest;
 import io.stackctl.wire.proto.RemoveContentsReply;
@@ -24,32 +25,46 @@ final class ServiceCalls {
     private final ImageDigests digests;
     private final StackParts parts;
     private final PortCheck ports;
+    private final VolumeDiscovery volumes;
 
-    ServiceCalls(Publisher publisher, ControlLoop loop, ImageDigests digests, StackParts parts, PortCheck ports) {
+    ServiceCalls(
+            Publisher publisher,
+            ControlLoop loop,
+            ImageDigests digests,
+            StackParts parts,
+            PortCheck ports,
+            VolumeDiscovery volumes) {
         this.publisher = publisher;
         this.loop = loop;
         this.digests = digests;
         this.parts = parts;
         this.ports = ports;
+        this.volumes = volumes;
     }
 
     ServiceReply create(CreateServiceRequest message) throws StatusException, DecodeException, InterruptedException {
         var read = ServiceMessages.read(message, publisher.state(), digests);
         var taken = ports.check(read.request().id(), List.of(read.request().spec()));
-        var done = parts.ask(read.request(), message.getPartOfStack());
+        var found = volumes.find(List.of(read.request().spec()));
+        var notes = found.notes(publisher.state());
+        var done = parts.ask(found.with(read.request()), message.getPartOfStack());
         var again = Lookup.service(publisher.state(), read.request().spec().name());
         return ServiceMessages.reply(done, again, read.unchecked()).toBuilder()
                 .addAllWarnings(taken)
+                .addAllWarnings(notes)
                 .build();
     }
 
     ServiceReply update(UpdateServiceRequest message) throws StatusException, DecodeException, InterruptedException {
         var read = ServiceMessages.read(message, publisher.state(), digests);
         var taken = ports.check(read.request().id(), List.of(read.request().spec()));
-        var done = parts.ask(read.request(), message.getPartOfStack());
+        var found = volumes.find(List.of(read.request().spec()));
+        var notes = found.notes(publisher.state());
+        var done = parts.ask(found.with(read.request()), message.getPartOfStack());
         var again = Lookup.service(publisher.state(), message.getServiceId());
         return ServiceMessages.reply(done, again, read.unchecked()).toBuilder()
                 .addAllWarnings(taken)
+                .addAllWarnings(notes)
                 .build();
     }
 

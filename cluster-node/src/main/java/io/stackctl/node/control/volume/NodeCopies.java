@@ -17,9 +17,13 @@ import java.util.TreeSet;
 
 /** What a node has of a transfer's volumes. It is checked before any task is stopped; the node checks again later. */
 record NodeCopies(ClusterState state, NodeId node, SortedMap<String, EngineVolumeMessage> found) {
-    /** Fails if a container that the cluster cannot stop mounts one of the volumes. */
+    /**
+     * Fails if a container that the cluster cannot stop mounts one of the volumes.
+     *
+     * @param source whether the volumes are to be copied from the node: they are measured, and must not have disappeared
+     */
     static NodeCopies query(
-            ClusterState state, VolumeNodes nodes, NodeId node, List<String> volumes, boolean sizes, Guard guard)
+            ClusterState state, VolumeNodes nodes, NodeId node, List<String> volumes, boolean source, Guard guard)
             throws StatusException, InterruptedException {
         var users = VolumeUsers.of(state);
         for (var name : volumes) {
@@ -33,7 +37,8 @@ record NodeCopies(ClusterState state, NodeId node, SortedMap<String, EngineVolum
         var query = VolumeQuery.newBuilder()
                 .addAllNames(volumes)
                 .setContents(true)
-                .setSizes(sizes)
+                .setSizes(source)
+                .setIntact(source)
                 .build();
         var copies = new NodeCopies(state, node, nodes.list(node, query, guard));
         for (var volume : copies.found.values()) {

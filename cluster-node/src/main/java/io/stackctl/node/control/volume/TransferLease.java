@@ -200,9 +200,24 @@ final class TransferLease implements Guard, AutoCloseable {
         long end = System.nanoTime() + VolumeLimits.STARTING.toNanos();
         for (var service : restarting) {
             while (isStarting(publisher.state(), service)) {
+                var missing = missingVolume(publisher.state(), service);
+                if (missing.isPresent()) {
+                    client.warn("service " + service + " still waits: " + missing.get());
+                    break;
+                }
                 pause(end, "service " + service + " is not running yet; see `stackctl service ps " + service + "`");
             }
         }
+    }
+
+    /** A task on the target waits for another of its volumes, as after the loss of the engine's data directory. */
+    private Optional<String> missingVolume(ClusterState state, String service) {
+        return state.tasks()
+                .values()
+                .filter(task -> task.node().equals(Optional.of(target))
+                        && state.spec(task.spec()).name().equals(service))
+                .flatMap(task -> task.volumeWait().stream())
+                .findFirst();
     }
 
     private boolean isStarting(ClusterState state, String service) {

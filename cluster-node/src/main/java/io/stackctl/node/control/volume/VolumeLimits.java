@@ -22,6 +22,9 @@ final class VolumeLimits {
     /** How long a listing waits for the nodes. */
     static final Duration LISTING = Duration.ofSeconds(20);
 
+    /** How long a deploy waits for the nodes to report the volumes that have no location yet. */
+    static final Duration DISCOVERY = Duration.ofSeconds(5);
+
     /** How long a client may neither send nor accept data. */
     static final Duration CLIENT_STALL = Duration.ofMinutes(5);
 

@@ -9,6 +9,7 @@ import io.stackctl.spec.DataDirectory;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.Namespace;
 import io.stackctl.volume.VolumeMount;
+import io.stackctl.volume.VolumeNames;
 import io.stackctl.volume.VolumeReasons;
 import io.stackctl.volume.VolumeUsers;
 import io.stackctl.wire.Pairs;
@@ -40,6 +41,9 @@ final class VolumeListing {
                 .forEach((node, found) -> found.keySet()
                         .forEach(name -> places.computeIfAbsent(name, _ -> new TreeSet<>())
                                 .add(node)));
+        var awaited = awaited(state);
+        awaited.forEach((name, nodes) ->
+                places.computeIfAbsent(name, _ -> new TreeSet<>()).addAll(nodes));
         var users = VolumeUsers.of(state);
         var reply = ListVolumesReply.newBuilder();
         survey.failures().values().forEach(reply::addWarnings);
@@ -47,15 +51,34 @@ final class VolumeListing {
             if (!nodes.isEmpty() && (wanted.isEmpty() || wanted.contains(name))) {
                 var copies = nodes.stream()
                         .map(node -> copy(state, survey, name, node, directory(users, name)))
+                        .map(copy -> isAwaited(copy, awaited.getOrDefault(name, new TreeSet<>()))
+                                ? copy.toBuilder().setStatus("current").build()
+                                : copy)
                         .toList();
                 reply.addVolumes(ListedVolume.newBuilder()
                         .setName(name)
-                        .setStack(stack(users, name, copies))
+                        .setStack(stack(state, users, name, copies))
                         .addAllServices(users.names(name))
                         .addAllCopies(copies));
             }
         });
         return reply.build();
+    }
+
+    /** The volumes of the tasks that wait on their nodes. Those of a global service have no location to be listed by. */
+    private static Map<String, SortedSet<NodeId>> awaited(ClusterState state) {
+        var awaited = new TreeMap<String, SortedSet<NodeId>>();
+        state.tasks()
+                .values()
+                .filter(task -> task.node().isPresent() && task.volumeWait().isPresent())
+                .forEach(task -> VolumeNames.guarded(state.spec(task.spec()), task.slot())
+                        .forEach(name -> awaited.computeIfAbsent(name, _ -> new TreeSet<>())
+                                .add(task.node().orElseThrow())));
+        return awaited;
+    }
+
+    private static boolean isAwaited(ListedVolumeCopy copy, SortedSet<NodeId> awaitedOn) {
+        return copy.getStatus().equals("untracked") && awaitedOn.contains(new NodeId(copy.getNodeId()));
     }
 
     /** Omits the volumes and services of the stacks that the caller may not see. */
@@ -105,8 +128,12 @@ final class VolumeListing {
         };
     }
 
-    /** The specs take precedence: a volume that a stack now declares as external still has its old label. */
-    private static String stack(VolumeUsers users, String name, List<ListedVolumeCopy> copies) {
+    /** The latest declaration takes precedence: a volume that a stack now declares as external still has its old label. */
+    private static String stack(ClusterState state, VolumeUsers users, String name, List<ListedVolumeCopy> copies) {
+        var recorded = state.volumes().get(name).flatMap(LocalVolume::owner);
+        if (recorded.isPresent() && users.of(name).isEmpty()) {
+            return recorded.get();
+        }
         Stream<Map<String, String>> labels = users.of(name).isEmpty()
                 ? copies.stream().map(copy -> Pairs.fromMessages(copy.getFound().getLabelsList()))
                 : directory(users, name).isPresent()

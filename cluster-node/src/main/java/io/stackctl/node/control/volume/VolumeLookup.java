@@ -7,6 +7,7 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.NodesNamed;
 import io.stackctl.node.control.rpc.Replies;
 import io.stackctl.volume.VolumeReasons;
+import io.stackctl.volume.VolumeUsers;
 import io.stackctl.wire.proto.VolumeQuery;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -41,7 +42,8 @@ record VolumeLookup(ClusterState state, VolumeNodes nodes, String volume) {
             return Optional.of(named(given));
         }
         var candidates = current();
-        if (candidates.isEmpty()) {
+        // The copies of a global service have no location.
+        if (candidates.isEmpty() || (VolumeUsers.of(state).isGlobal(volume) && !isClaimed())) {
             nodes.survey(VolumeQuery.newBuilder().addNames(volume).build())
                     .volumes()
                     .forEach((node, found) -> {
@@ -55,6 +57,13 @@ record VolumeLookup(ClusterState state, VolumeNodes nodes, String volume) {
                     + VolumeReasons.names(state, candidates) + "); select one with " + flag);
         }
         return candidates.stream().findFirst();
+    }
+
+    private boolean isClaimed() {
+        return state.volumes()
+                .get(volume)
+                .filter(known -> !known.claims().isEmpty())
+                .isPresent();
     }
 
     NodeId require(String given, String flag) throws StatusException {

@@ -8,12 +8,14 @@ import io.stackctl.node.control.session.AgentService;
 import io.stackctl.node.control.session.AgentSession;
 import io.stackctl.node.control.session.CommandBroker;
 import io.stackctl.volume.VolumeReasons;
+import io.stackctl.wire.FieldFormats;
 import io.stackctl.wire.proto.EngineVolumeMessage;
 import io.stackctl.wire.proto.ExecRequest;
 import io.stackctl.wire.proto.ExecStart;
 import io.stackctl.wire.proto.ManagerMessage;
 import io.stackctl.wire.proto.VolumeOrder;
 import io.stackctl.wire.proto.VolumeQuery;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -28,6 +30,9 @@ import java.util.concurrent.TimeUnit;
 final class VolumeNodes {
     /** The log format of the first version whose agents know volume orders. */
     private static final int FORMAT = 7;
+
+    /** The log format of the first version whose agents notice that a volume has disappeared. */
+    private static final int GUARDING_FORMAT = 8;
 
     private final Publisher publisher;
     private final AgentService agents;
@@ -45,7 +50,7 @@ final class VolumeNodes {
 
     NodeCall open(NodeId node, VolumeOrder.Builder order, Guard guard) throws StatusException, InterruptedException {
         var hostname = VolumeReasons.name(publisher.state(), node);
-        var session = session(node, hostname);
+        var session = session(node, hostname, guard);
         var id = UUID.randomUUID().toString();
         // A stream does not notice a cut cable, but the session does.
         Guard connected = () -> {
@@ -60,7 +65,8 @@ final class VolumeNodes {
                 .setId(id)
                 .setStart(ExecStart.newBuilder().setVolume(order));
         try {
-            if (!session.send(ManagerMessage.newBuilder().setCommand(request).build())) {
+            var message = ManagerMessage.newBuilder().setCommand(request).build();
+            if (!session.send(FieldFormats.without(message, session.formats()))) {
                 throw NodeCall.lost(hostname);
             }
             call.awaitNode();
@@ -72,10 +78,12 @@ final class VolumeNodes {
     }
 
     /** Waits for the node's session: a node that is up connects to a new leader within seconds. */
-    private AgentSession session(NodeId node, String hostname) throws StatusException, InterruptedException {
+    private AgentSession session(NodeId node, String hostname, Guard guard)
+            throws StatusException, InterruptedException {
         long end = System.nanoTime() + VolumeLimits.NODE_WAIT.toNanos();
         var session = agents.session(node);
         while (session.isEmpty() && isUp(node) && System.nanoTime() - end < 0) {
+            guard.check();
             TimeUnit.NANOSECONDS.sleep(VolumeLimits.POLL.toNanos());
             session = agents.session(node);
         }
@@ -114,10 +122,27 @@ final class VolumeNodes {
         return found;
     }
 
+    /** Lets tasks start with the node's volume as it is now. An older agent holds no task back. */
+    void accept(NodeId node, String name) throws StatusException, InterruptedException {
+        if (session(node, VolumeReasons.name(publisher.state(), node), () -> {}).formats() >= GUARDING_FORMAT) {
+            try (var call = open(node, VolumeOrder.newBuilder().setAccept(name), () -> {})) {
+                call.finish();
+            }
+        }
+    }
+
+    boolean isConnected(NodeId node) {
+        return agents.session(node).isPresent();
+    }
+
     /** Queries all nodes. */
     Survey survey(VolumeQuery query) {
+        return survey(query, VolumeLimits.LISTING);
+    }
+
+    Survey survey(VolumeQuery query, Duration limit) {
         var survey = new Survey(new ConcurrentSkipListMap<>(), new ConcurrentSkipListMap<>());
-        long end = System.nanoTime() + VolumeLimits.LISTING.toNanos();
+        long end = System.nanoTime() + limit.toNanos();
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             publisher.state().nodes().keys().forEach(node -> threads.execute(() -> query(node, query, end, survey)));
         }

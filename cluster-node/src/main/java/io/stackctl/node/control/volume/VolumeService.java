@@ -84,9 +84,27 @@ public final class VolumeService extends VolumesGrpc.VolumesImplBase {
                 LOG.info("removed volume {} on node {}", name, VolumeReasons.name(publisher.state(), node));
             }
             var id = new RequestId(request.getRequestId());
-            var _ = new ChangeVolumes(id, reason, (state, _) -> VolumeOperations.remove(state, name, node)).apply(loop);
+            boolean untracked = mayHaveUntrackedCopies(name, node);
+            var _ = new ChangeVolumes(id, reason, (state, _) -> VolumeOperations.remove(state, name, node, untracked))
+                    .apply(loop);
             return VolumeChangedReply.getDefaultInstance();
         });
+    }
+
+    /** Asks the nodes only if the record of the volume's owner would go with this copy. */
+    private boolean mayHaveUntrackedCopies(String name, NodeId removed) {
+        if (publisher
+                .state()
+                .volumes()
+                .get(name)
+                .filter(known -> known.owner().isPresent()
+                        && known.without(removed).copies().isEmpty())
+                .isEmpty()) {
+            return false;
+        }
+        var survey = nodes.survey(VolumeQuery.newBuilder().addNames(name).build(), VolumeLimits.DISCOVERY);
+        return !survey.failures().isEmpty()
+                || survey.volumes().values().stream().anyMatch(found -> !found.isEmpty());
     }
 
     @Override
@@ -99,6 +117,17 @@ public final class VolumeService extends VolumesGrpc.VolumesImplBase {
                             "forget volume " + name,
                             (state, _) -> VolumeOperations.forget(state, name, node))
                     .apply(loop);
+            if (nodes.isConnected(node)
+                    || VolumeOperations.waitedForOn(publisher.state(), name).contains(node)) {
+                try {
+                    nodes.accept(node, name);
+                } catch (StatusException failure) {
+                    // A released location is all that the tasks need to start elsewhere, as when the engine is down.
+                    if (VolumeOperations.waitedForOn(publisher.state(), name).contains(node)) {
+                        throw failure;
+                    }
+                }
+            }
             return VolumeChangedReply.getDefaultInstance();
         });
     }
@@ -120,7 +149,11 @@ public final class VolumeService extends VolumesGrpc.VolumesImplBase {
         };
         var found = nodes.list(
                         node,
-                        VolumeQuery.newBuilder().addNames(name).setSizes(true).build(),
+                        VolumeQuery.newBuilder()
+                                .addNames(name)
+                                .setSizes(true)
+                                .setIntact(true)
+                                .build(),
                         guard)
                 .get(name);
         send(client, VolumeArchivePart.newBuilder().setExpected(found == null ? 0 : found.getSize()));

@@ -16,6 +16,7 @@ import io.stackctl.wire.proto.ExecInput;
 import io.stackctl.wire.proto.MoveVolumeRequest;
 import io.stackctl.wire.proto.VolumeDigest;
 import io.stackctl.wire.proto.VolumeOrder;
+import io.stackctl.wire.proto.VolumeQuery;
 import io.stackctl.wire.proto.VolumeRead;
 import io.stackctl.wire.proto.VolumeWrite;
 import java.util.ArrayList;
@@ -29,6 +30,13 @@ record VolumeTransfer(Publisher publisher, ControlLoop loop, VolumeNodes nodes, 
         var name = Refusals.validName(request.getName());
         var lookup = new VolumeLookup(state, nodes, name);
         var to = lookup.named(request.getTo());
+        if (request.getUseExisting()
+                && request.getFrom().isEmpty()
+                && (lookup.current().contains(to)
+                        || VolumeOperations.waitedForOn(state, name).contains(to))) {
+            keep(name, to);
+            return;
+        }
         if (request.getUseExisting() && lookup.current().isEmpty()) {
             useExisting(request, Optional.empty(), to, List.of(name));
             return;
@@ -60,6 +68,18 @@ record VolumeTransfer(Publisher publisher, ControlLoop loop, VolumeNodes nodes, 
         }
     }
 
+    /** The location stays, but the copy there may have replaced one that disappeared. */
+    private void keep(String name, NodeId node) throws StatusException, InterruptedException {
+        var state = publisher.state();
+        var hostname = VolumeReasons.name(state, node);
+        if (VolumeListing.directory(VolumeUsers.of(state), name).isEmpty()) {
+            var query = VolumeQuery.newBuilder().addNames(name).build();
+            var _ = new NodeCopies(state, node, nodes.list(node, query, client)).require(name);
+            nodes.accept(node, name);
+        }
+        client.committed("Volume " + name + " is already on node " + hostname + "; its tasks use that copy as it is");
+    }
+
     private void useExisting(MoveVolumeRequest request, Optional<NodeId> from, NodeId to, List<String> volumes)
             throws StatusException, InterruptedException {
         var target = NodeCopies.query(publisher.state(), nodes, to, volumes, false, client);
@@ -72,6 +92,9 @@ record VolumeTransfer(Publisher publisher, ControlLoop loop, VolumeNodes nodes, 
         }
         try (var lease = new TransferLease(publisher, loop, client, to, volumes)) {
             lease.begin(from, target.found().keySet());
+            for (var name : volumes) {
+                nodes.accept(to, name);
+            }
             lease.commit(
                     "Switched " + String.join(", ", volumes) + " to the existing copy on node " + target.hostname(),
                     request.getDetach());

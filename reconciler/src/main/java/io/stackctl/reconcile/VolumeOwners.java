@@ -1,0 +1,85 @@
+package io.stackctl.reconcile;
+
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.Limits;
+import io.stackctl.cluster.LocalVolume;
+import io.stackctl.cluster.Service;
+import io.stackctl.spec.AnonymousVolumes;
+import io.stackctl.spec.MountSpec;
+import io.stackctl.spec.Namespace;
+import io.stackctl.spec.RunOnce;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.volume.VolumeMount;
+import io.stackctl.volume.VolumeNames;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Records which stack last declared each volume as its own. The engine's labels cannot tell, because they are fixed when
+ * the volume is created, and the specs are gone after {@code rm}.
+ */
+final class VolumeOwners implements Stage {
+    private static final int FORMAT = 8;
+    private static final String EXTERNAL = "";
+
+    @Override
+    public void run(Draft draft) {
+        if (!draft.sweeps() || draft.state().settings().format() < FORMAT) {
+            return;
+        }
+        var declared = new TreeMap<String, SortedSet<String>>();
+        for (Service service : draft.state().services()) {
+            if (!service.removing() && draft.reconciles(service.id())) {
+                collect(draft.spec(service), declared);
+            }
+        }
+        declared.forEach((name, owners) -> record(draft, name, owners));
+    }
+
+    /** A volume that is only declared external gets an entry without owners. */
+    private static void collect(ServiceSpec spec, SortedMap<String, SortedSet<String>> declared) {
+        if (!VolumeMount.any(spec)
+                || !spec.labels().containsKey(Namespace.LABEL)
+                || RunOnce.source(spec).isPresent()) {
+            return;
+        }
+        for (var mount : AnonymousVolumes.mounts(spec)) {
+            if (mount instanceof MountSpec.Volume volume) {
+                var owner = volume.labels().getOrDefault(Namespace.LABEL, EXTERNAL);
+                for (var name : VolumeNames.of(spec, volume)) {
+                    var owners = declared.computeIfAbsent(name, _ -> new TreeSet<>());
+                    if (!owner.equals(EXTERNAL)) {
+                        owners.add(owner);
+                    }
+                }
+            }
+        }
+    }
+
+    private static void record(Draft draft, String name, SortedSet<String> owners) {
+        var known = draft.state().volumes().get(name);
+        var before = known.flatMap(LocalVolume::owner);
+        var owner = before.filter(stack -> owners.contains(stack)).orElse(owners.isEmpty() ? EXTERNAL : owners.first());
+        // A volume without a location needs no record if it has its stack's name, because its label is then right.
+        boolean obvious = known.isEmpty() && !owners.isEmpty() && name.startsWith(owner + "_");
+        boolean fits = known.isPresent() || draft.state().volumes().size() < Limits.VOLUMES;
+        if (!obvious
+                && fits
+                && before.filter(owner::equals).isEmpty()
+                && (known.isPresent() || !isShared(draft, name))) {
+            draft.put(new Change.PutVolume(
+                    known.orElseGet(() -> LocalVolume.named(name)).ownedBy(owner)));
+        }
+    }
+
+    /** Deleting such a volume leaves its data in the storage that it refers to. */
+    private static boolean isShared(Draft draft, String name) {
+        return draft.state()
+                .nodes()
+                .values()
+                .flatMap(node -> node.description().engine().stream())
+                .anyMatch(engine -> engine.sharedVolumes().contains(name));
+    }
+}

@@ -1,0 +1,249 @@
+package io.stackctl.volume;
+
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Limits;
+import io.stackctl.cluster.LocalVolume;
+import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.schedule.Constraints;
+import io.stackctl.spec.AnonymousVolumes;
+import io.stackctl.spec.Mode;
+import io.stackctl.spec.MountSpec;
+import io.stackctl.spec.Namespace;
+import io.stackctl.spec.RunOnce;
+import io.stackctl.spec.ServiceSpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Gives a location to the volumes that the engines have and the cluster does not know, before services that mount them
+ * are planned.
+ *
+ * @param changes the records, to be committed with the services
+ * @param notes explain the choices among several copies
+ * @param refusals the choices that are left to the user
+ */
+public record VolumeAdoption(List<Change> changes, List<String> notes, List<String> refusals) {
+    /** What a node's engine has under a volume's name. */
+    public enum Found {
+        EMPTY,
+        /** It has data, or the node cannot tell. */
+        DATA,
+        /** It is not on the node's disk. */
+        SHARED
+    }
+
+    /** The volumes of each node that responded. */
+    public record Survey(SortedMap<NodeId, SortedMap<String, Found>> nodes) {}
+
+    private record Use(ServiceSpec spec, MountSpec.Volume mount) {
+        /** The number of copies that the service's tasks can write. */
+        int copies() {
+            if (mount.readOnly()) {
+                return 0;
+            }
+            boolean spreads = !mount.shared() && VolumeNames.of(spec, mount).size() == 1;
+            return spreads && spec.mode() instanceof Mode.Replicated(int replicas) ? Math.max(1, replicas) : 1;
+        }
+
+        boolean external() {
+            return !mount.described() && spec.labels().containsKey(Namespace.LABEL);
+        }
+    }
+
+    public VolumeAdoption {
+        changes = List.copyOf(changes);
+        notes = List.copyOf(notes);
+        refusals = List.copyOf(refusals);
+    }
+
+    /** The volumes that the nodes must be asked for. Usually there are none, because all have a location. */
+    public static List<String> unlocated(ClusterState state, List<ServiceSpec> services) {
+        return List.copyOf(uses(state, services).keySet());
+    }
+
+    public static VolumeAdoption of(ClusterState state, List<ServiceSpec> services, Survey survey) {
+        var choices = new Choices(state, survey);
+        uses(state, services).forEach(choices::decide);
+        return new VolumeAdoption(choices.changes, choices.notes, choices.refusals);
+    }
+
+    private static SortedMap<String, List<Use>> uses(ClusterState state, List<ServiceSpec> services) {
+        var uses = new TreeMap<String, List<Use>>();
+        if (!state.settings().locatesVolumes() || state.nodes().size() < 2) {
+            return uses;
+        }
+        for (var spec : services) {
+            boolean placed = !spec.mode().onEachNode() && RunOnce.source(spec).isEmpty();
+            for (var mount : AnonymousVolumes.mounts(spec)) {
+                if (placed && mount instanceof MountSpec.Volume volume && !volume.disposable()) {
+                    VolumeNames.of(spec, volume)
+                            .forEach(name -> uses.computeIfAbsent(name, _ -> new ArrayList<>())
+                                    .add(new Use(spec, volume)));
+                }
+            }
+        }
+        var index = new VolumeIndex(state);
+        uses.keySet()
+                .removeIf(name -> state.volumes()
+                                .get(name)
+                                .filter(known -> !known.nodes().isEmpty()
+                                        || known.transfer().isPresent())
+                                .isPresent()
+                        || index.isShared(name));
+        if (!uses.isEmpty()) {
+            // Running tasks show which copies are in use. The reconciler records those.
+            state.tasks()
+                    .values()
+                    .filter(task -> task.wanted() && task.alive() && task.node().isPresent())
+                    .forEach(task -> state.specs()
+                            .get(task.spec())
+                            .filter(spec ->
+                                    VolumeMount.any(spec) && !spec.mode().onEachNode())
+                            .ifPresent(spec ->
+                                    VolumeMount.of(spec, task.slot()).forEach(mount -> uses.remove(mount.name()))));
+        }
+        return uses;
+    }
+
+    private static final class Choices {
+        private final ClusterState state;
+        private final Survey survey;
+        private final List<Change> changes = new ArrayList<>();
+        private final List<String> notes = new ArrayList<>();
+        private final List<String> refusals = new ArrayList<>();
+
+        Choices(ClusterState state, Survey survey) {
+            this.state = state;
+            this.survey = survey;
+        }
+
+        void decide(String name, List<Use> uses) {
+            if (!having(name, Found.SHARED).isEmpty()) {
+                return;
+            }
+            var volume = state.volumes().get(name).orElseGet(() -> LocalVolume.named(name));
+            var allowed = allowed(uses);
+            var data = having(name, Found.DATA);
+            var empty = having(name, Found.EMPTY);
+            boolean exists = !data.isEmpty() || !empty.isEmpty();
+            // Old and incomplete copies were given up on purpose.
+            data.removeAll(volume.copies().keySet());
+            empty.removeAll(volume.copies().keySet());
+            if (!data.isEmpty()) {
+                choose(volume, uses, data, empty, allowed);
+                return;
+            }
+            if (volume.copies().isEmpty() && uses.stream().anyMatch(Use::external)) {
+                reportSilentNodes(name, allowed, exists);
+            }
+            empty.retainAll(allowed);
+            if (empty.size() == 1
+                    && state.nodes()
+                            .get(empty.first())
+                            .filter(Node::takesNewTasks)
+                            .isPresent()) {
+                adopt(volume, empty);
+            }
+        }
+
+        private void choose(
+                LocalVolume volume,
+                List<Use> uses,
+                SortedSet<NodeId> data,
+                SortedSet<NodeId> empty,
+                SortedSet<NodeId> allowed) {
+            var usable = new TreeSet<>(data);
+            usable.retainAll(allowed);
+            int written = uses.stream().mapToInt(Use::copies).max().orElse(0);
+            var head = "volume " + volume.name() + " already has data on " + VolumeReasons.names(state, data);
+            if (written == 0 && usable.equals(allowed)) {
+                // It was filled on every node that may read it, so it ties nothing down.
+                return;
+            }
+            if (data.size() == 1) {
+                // If constraints exclude the node, the planner refuses the service.
+                adopt(volume, data);
+                if (!empty.isEmpty()) {
+                    notes.add(head + "; its tasks use that copy, because it is empty on "
+                            + VolumeReasons.names(state, empty));
+                }
+            } else if (usable.size() == 1) {
+                adopt(volume, usable);
+                notes.add(head + "; its tasks use the copy on " + VolumeReasons.names(state, usable)
+                        + ", because placement constraints exclude the others");
+            } else if (!usable.isEmpty() && (written == 0 || written >= usable.size() || separated(uses, usable))) {
+                adopt(volume, usable);
+                notes.add(head + "; its tasks use the separate copies on " + VolumeReasons.names(state, usable));
+            } else {
+                refusals.add(head + "; choose the copy to use with `stackctl volume move --use-existing "
+                        + volume.name() + " NODE`, and run the command again");
+            }
+        }
+
+        /** Whether each service's constraints leave it exactly one of the nodes. */
+        private boolean separated(List<Use> uses, SortedSet<NodeId> nodes) {
+            return uses.stream()
+                    .allMatch(use -> allowed(List.of(use)).stream()
+                                    .filter(node -> nodes.contains(node))
+                                    .count()
+                            == 1);
+        }
+
+        /** An external volume is expected to exist, so its data may well be on a node that could not be asked. */
+        private void reportSilentNodes(String name, SortedSet<NodeId> allowed, boolean exists) {
+            var silent = new TreeSet<>(allowed);
+            silent.removeAll(survey.nodes().keySet());
+            if (silent.isEmpty()) {
+                return;
+            }
+            var unknown = "may have its data on " + VolumeReasons.names(state, silent) + ", which did not respond";
+            if (exists) {
+                notes.add("external volume " + name + " is empty, but " + unknown);
+            } else {
+                refusals.add("external volume " + name + " was not found, but " + unknown
+                        + "; bring the node back, or start with an empty volume: run `docker volume create " + name
+                        + "` on another node, and run the command again");
+            }
+        }
+
+        private void adopt(LocalVolume volume, SortedSet<NodeId> nodes) {
+            if (!state.volumes().contains(volume.name()) && state.volumes().size() + changes.size() >= Limits.VOLUMES) {
+                refusals.add(VolumeReasons.tooMany(volume.name()));
+                return;
+            }
+            var located = volume;
+            for (var node : nodes) {
+                located = located.with(node, LocalVolume.Copy.CURRENT);
+            }
+            changes.add(new Change.PutVolume(located));
+        }
+
+        private SortedSet<NodeId> having(String name, Found found) {
+            var nodes = new TreeSet<NodeId>();
+            survey.nodes().forEach((node, volumes) -> {
+                if (volumes.get(name) == found && state.nodes().contains(node)) {
+                    nodes.add(node);
+                }
+            });
+            return nodes;
+        }
+
+        /** The nodes on which any of the services may run. */
+        private SortedSet<NodeId> allowed(List<Use> uses) {
+            var nodes = new TreeSet<NodeId>();
+            for (var use : uses) {
+                state.nodes()
+                        .values()
+                        .filter(Constraints.all(use.spec().placement().constraints()))
+                        .forEach(node -> nodes.add(node.id()));
+            }
+            return nodes;
+        }
+    }
+}

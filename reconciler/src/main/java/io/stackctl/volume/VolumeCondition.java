@@ -1,0 +1,30 @@
+package io.stackctl.volume;
+
+import java.util.Optional;
+
+/** What has become of a volume since a task last used it on a node. */
+public enum VolumeCondition {
+    /** It is the same volume, or no task has used it there yet. */
+    INTACT,
+    /** The engine no longer has it, and would create an empty one. */
+    MISSING,
+    /** It was deleted, and another volume was created under its name. */
+    REPLACED;
+
+    /** Why no task may start with the volume, and the commands that help; empty if one may. */
+    public Optional<String> obstacle(String volume, String node) {
+        var head = "volume " + volume;
+        return switch (this) {
+            case INTACT -> Optional.empty();
+            case MISSING -> Optional.of(head + " has disappeared from node " + node + remedy(volume, node));
+            case REPLACED ->
+                Optional.of(head + " was deleted and created again on node " + node + remedy(volume, node));
+        };
+    }
+
+    private static String remedy(String volume, String node) {
+        return "; restore it with `stackctl volume import --replace --node " + node + " " + volume
+                + " FILE`, use a node's copy as it is with `stackctl volume move --use-existing " + volume
+                + " NODE`, or give the data up with `stackctl volume forget --node " + node + " " + volume + "`";
+    }
+}

@@ -1,0 +1,35 @@
+package io.stackctl.volume;
+
+import io.stackctl.cluster.Slot;
+import io.stackctl.spec.AnonymousVolumes;
+import io.stackctl.spec.MountSpec;
+import io.stackctl.spec.ServiceSpec;
+import java.util.List;
+import java.util.function.Function;
+
+/** The engine's names for the node-local volumes of a spec. Data directories are left out, as engines do not list them. */
+public final class VolumeNames {
+    private VolumeNames() {}
+
+    /** The volumes that one mount of the spec refers to in any slot. */
+    public static List<String> of(ServiceSpec spec, MountSpec.Volume mount) {
+        var plain = mount.name().filter(name -> mount.onNodeDisk() && !name.contains("{{"));
+        return plain.isPresent() ? List.of(plain.get()) : names(spec, List.of(mount), VolumeMount::of);
+    }
+
+    /** The slot's volumes that must not be replaced unnoticed: all but the disposable ones. */
+    public static List<String> guarded(ServiceSpec spec, Slot slot) {
+        var kept = AnonymousVolumes.mounts(spec).stream()
+                .filter(mount -> mount instanceof MountSpec.Volume volume && !volume.disposable())
+                .toList();
+        return names(spec, kept, only -> VolumeMount.of(only, slot));
+    }
+
+    private static List<String> names(
+            ServiceSpec spec, List<MountSpec> mounts, Function<ServiceSpec, List<VolumeMount>> expand) {
+        // Resolved first, so that the volumes of the image are not added again.
+        var only =
+                AnonymousVolumes.resolved(spec).withContainer(spec.container().withMounts(mounts));
+        return expand.apply(only).stream().map(VolumeMount::name).toList();
+    }
+}

@@ -1,0 +1,32 @@
+package io.stackctl.simulation;
+
+import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.Slot;
+import io.stackctl.cluster.Task;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.volume.VolumeAdoption;
+import io.stackctl.volume.VolumeCondition;
+import io.stackctl.volume.VolumeNames;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** What happens to the volumes of a simulated node outside the cluster. */
+final class AgentVolumes {
+    /** The volumes that were created with Docker's own commands. */
+    final SortedMap<String, VolumeAdoption.Found> foreign = new TreeMap<>();
+
+    /** The volumes that tasks have used and that are no longer intact. */
+    final SortedMap<String, VolumeCondition> lost = new TreeMap<>();
+
+    /** What the agent reports while it holds the slot's task back. */
+    Optional<String> obstacle(ServiceSpec spec, Slot slot, NodeId node) {
+        return lost.isEmpty()
+                ? Optional.empty()
+                : VolumeNames.guarded(spec, slot).stream()
+                        .flatMap(name ->
+                                lost.getOrDefault(name, VolumeCondition.INTACT).obstacle(name, node.value()).stream())
+                        .findFirst()
+                        .map(why -> Task.VOLUME_WAIT + why);
+    }
+}
