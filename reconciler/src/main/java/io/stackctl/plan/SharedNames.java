@@ -66,6 +66,10 @@ final class SharedNames {
     }
 
     private static String sentence(Place shared, SortedSet<String> others) {
+        if (others.stream().anyMatch(shared.name()::equalsIgnoreCase)) {
+            return "on network " + shared.network() + ", the alias " + shared.name()
+                    + " is the full name of a service outside this stack, and other clients reach only that service";
+        }
         return "on network " + shared.network() + ", the name " + shared.name() + " also resolves to "
                 + VolumeWarnings.list(others)
                 + " of another stack: tasks of each stack reach their own service, but other clients reach all "

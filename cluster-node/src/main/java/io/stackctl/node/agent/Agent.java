@@ -109,6 +109,7 @@ public final class Agent implements AutoCloseable {
                 .flatMap(manager -> runtime.images()
                         .map(engine -> new LoadedImages(settings.owner().node(), manager, engine)));
         images.ifPresent(worker.images()::loadWith);
+        worker.images().users().storeIn(disk.sibling("image-users"));
         this.follower = new DesiredStateApplier(worker, reporter, plane, disk, this::followed);
         this.sessions = Thread.ofVirtual().name("sessions").unstarted(this::keepSession);
         this.descriptions = Thread.ofVirtual().name("descriptions").unstarted(this::keepDescribing);

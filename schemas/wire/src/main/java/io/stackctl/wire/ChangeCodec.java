@@ -46,10 +46,13 @@ public final class ChangeCodec {
             case Change.RemoveStack(var id) -> message.setRemoveStack(id.value());
             case Change.PutService(var service) -> message.setPutService(ServiceCodec.toMessage(service));
             case Change.RemoveService(var id) -> message.setRemoveService(id.value());
-            case Change.PutSpec(var key, var spec) ->
-                message.setPutSpec(PutSpecMessage.newBuilder()
+            case Change.PutSpec(var key, var spec) -> {
+                var put = PutSpecMessage.newBuilder()
                         .setKey(KeyCodec.toMessage(key))
-                        .setSpec(SpecCodec.toMessage(spec)));
+                        .setSpec(SpecCodec.toMessage(spec));
+                ScopeCodec.toMessage(spec).ifPresent(put::setScope);
+                yield message.setPutSpec(put);
+            }
             case Change.RemoveSpec(var key) -> message.setRemoveSpec(KeyCodec.toMessage(key));
             case Change.PutTask(var task) -> message.setPutTask(TaskCodec.toMessage(task));
             case Change.RemoveTask(var key) -> message.setRemoveTask(KeyCodec.toMessage(key));
@@ -100,7 +103,10 @@ public final class ChangeCodec {
             case PUT_SPEC ->
                 new Change.PutSpec(
                         KeyCodec.read(message.getPutSpec().getKey()),
-                        SpecCodec.read(message.getPutSpec().getSpec()));
+                        ScopeCodec.withScope(
+                                SpecCodec.read(message.getPutSpec().getSpec()),
+                                message.getPutSpec().hasScope(),
+                                message.getPutSpec().getScope()));
             case REMOVE_SPEC -> new Change.RemoveSpec(KeyCodec.read(message.getRemoveSpec()));
             case PUT_TASK -> new Change.PutTask(TaskCodec.read(message.getPutTask()));
             case REMOVE_TASK -> new Change.RemoveTask(KeyCodec.read(message.getRemoveTask()));
