@@ -1,7 +1,10 @@
 package io.stackctl.plan;
 
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Desired;
+import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
 import io.stackctl.spec.Mode;
@@ -9,6 +12,7 @@ import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.volume.VolumeReasons;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -67,7 +71,7 @@ final class DataLosses {
     private void changed(Service live, ServiceSpec wanted) {
         for (var running : specsInUse(live)) {
             if (!running.container().equals(wanted.container())) {
-                compare(live, running, wanted);
+                MountedData.of(running).forEach(data -> compare(live, running, data, wanted));
             }
         }
     }
@@ -86,29 +90,19 @@ final class DataLosses {
                 .toList();
     }
 
-    private void compare(Service live, ServiceSpec running, ServiceSpec wanted) {
-        var before = MountedData.of(running);
+    private void compare(Service live, ServiceSpec running, MountedData data, ServiceSpec wanted) {
         // Scaling down keeps the volumes of the highest replicas for later.
         boolean scales = running.mode() instanceof Mode.Replicated && wanted.mode() instanceof Mode.Replicated;
         var after = MountedData.of(scales ? wanted.withMode(running.mode()) : wanted);
-        for (var data : before) {
-            if (after.stream().noneMatch(other -> data.sameAt(data.target(), other)) && !nowDisposable(data, wanted)) {
-                detached(live, data, after);
-                continue;
-            }
-            for (var mount : wanted.container().mounts()) {
-                var path = MountedData.clean(mount.target());
-                if (visible(data, path, running)
-                        && after.stream().noneMatch(other -> other.target().equals(path) && data.sameAt(path, other))
-                        && !path.equals(data.target())) {
-                    add(
-                            DataLoss.Kind.HIDDEN,
-                            live,
-                            path,
-                            data,
-                            "a new mount hides any files that volume " + data.volume() + " has there",
-                            Optional.empty());
-                }
+        if (after.stream().noneMatch(other -> data.sameAt(data.target(), other)) && !nowDisposable(data, wanted)) {
+            detached(live, data, after);
+            return;
+        }
+        for (var mount : wanted.container().mounts()) {
+            var path = MountedData.clean(mount.target());
+            boolean same = after.stream().anyMatch(other -> other.target().equals(path) && data.sameAt(path, other));
+            if (!same && !path.equals(data.target()) && visible(data, path, running)) {
+                add(DataLoss.Kind.HIDDEN, live, path, data, hiding(data), Optional.empty());
             }
         }
     }
@@ -155,50 +149,69 @@ final class DataLosses {
 
     /** A new service that mounts the same volume is the old one under another name. */
     private void removed(Service live) {
+        var created = planned.stream()
+                .filter(service -> service.before().isEmpty())
+                .map(PlannedService::spec)
+                .toList();
         for (var running : specsInUse(live)) {
             for (var data : MountedData.of(running)) {
-                var heirs = planned.stream()
-                        .filter(service -> service.before().isEmpty() && mounts(service.spec(), data.volume()))
-                        .toList();
-                if (heirs.size() == 1) {
-                    compare(
-                            live,
-                            onlyVolumesOf(heirs.getFirst().spec(), running),
-                            heirs.getFirst().spec());
-                } else if (!stillMounted(data.volume())) {
-                    var cause =
-                            "the service is removed, and no other service of the stack mounts volume " + data.volume();
+                var heir = created.stream()
+                        .filter(spec -> mounts(spec, data.volume()))
+                        .max(Comparator.comparing(spec ->
+                                MountedData.of(spec).stream().anyMatch(other -> data.sameAt(data.target(), other))));
+                if (heir.isPresent()) {
+                    compare(live, running, data, heir.get());
+                } else if (!stillMounted(data.volume())
+                        || created.stream().anyMatch(spec -> hasMountAt(spec, data.target()))) {
+                    var cause = "the service is removed, and no new service mounts volume " + data.volume();
                     add(DataLoss.Kind.DETACHED, live, data.target(), data, cause, Optional.empty());
                 }
             }
         }
     }
 
-    /** Returns the old spec with only the mounts whose volumes the heir has too. */
-    private static ServiceSpec onlyVolumesOf(ServiceSpec heir, ServiceSpec old) {
-        var others = MountedData.of(old).stream()
-                .filter(data -> !mounts(heir, data.volume()))
-                .map(MountedData::target)
-                .toList();
-        return old.withContainer(old.container()
-                .withMounts(old.container().mounts().stream()
-                        .filter(mount -> !others.contains(MountedData.clean(mount.target())))
-                        .toList()));
+    private static boolean hasMountAt(ServiceSpec spec, String path) {
+        return spec.container().mounts().stream()
+                .anyMatch(mount -> MountedData.clean(mount.target()).equals(path));
     }
 
     /** After {@code rm}, only the claims show which volumes a service of this name had. */
     private void created(PlannedService service) {
         var name = service.spec().name();
-        for (var volume : state.volumes()) {
-            if (volume.claims().keys().anyMatch(claim -> claim.service().equals(name) && claim.slot() == 1)
-                    && !stillMounted(volume.name())) {
-                var data = new MountedData(
+        var mounted = MountedData.of(service.spec());
+        var claimed = state.volumes()
+                .values()
+                .filter(volume -> volume.claims().contains(new LocalVolume.Claim(name, 1)))
+                .toList();
+        for (var volume : claimed) {
+            var data = mounted.stream()
+                    .filter(mount -> mount.volume().equals(volume.name()))
+                    .findFirst();
+            if (data.isEmpty()) {
+                var unmounted = new MountedData(
                         "", volume.name(), "", false, !volume.name().contains("_path."));
                 var cause =
                         "an earlier service of this name used volume " + volume.name() + ", which is not mounted now";
-                add(DataLoss.Kind.DETACHED, name, "", data, volume.nodes(), cause, Optional.empty());
+                add(DataLoss.Kind.DETACHED, name, "", unmounted, volume.nodes(), cause, Optional.empty());
+                continue;
             }
+            mounted.stream()
+                    .filter(inner -> data.get().covers(inner.target()))
+                    .filter(inner ->
+                            claimed.stream().noneMatch(known -> known.name().equals(inner.volume())))
+                    .forEach(inner -> add(
+                            DataLoss.Kind.HIDDEN,
+                            name,
+                            inner.target(),
+                            data.get(),
+                            volume.nodes(),
+                            hiding(data.get()),
+                            Optional.empty()));
         }
+    }
+
+    private static String hiding(MountedData data) {
+        return "a new mount hides any files that volume " + data.volume() + " has there";
     }
 
     private boolean stillMounted(String volume) {
@@ -224,7 +237,7 @@ final class DataLosses {
             state.tasks()
                     .of(live.id())
                     .values()
-                    .filter(task -> task.status().container().isPresent())
+                    .filter(task -> task.desired() != Desired.READY && task.phase() != Phase.REJECTED)
                     .forEach(task -> task.node().ifPresent(nodes::add));
         }
         if (!nodes.isEmpty()) {

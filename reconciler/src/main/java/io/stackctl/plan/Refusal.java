@@ -24,6 +24,16 @@ public sealed interface Refusal {
         }
     }
 
+    /** A service begins to write the data of a service that is no longer in the compose files, but is not pruned. */
+    record SecondWriter(String service, String leftover, String storage) implements Refusal {
+        @Override
+        public String sentence() {
+            return ("service \"%s\" would write %s while service \"%s\", which is no longer in the compose file, keeps writing it;"
+                            + " deploy with --prune if the service was renamed, or deploy both together if they share the data")
+                    .formatted(service, storage, leftover);
+        }
+    }
+
     /** The object to create already exists. The first part of the message is Docker's. */
     record AlreadyExists(Subject subject, Optional<String> owner) implements Refusal {
         @Override

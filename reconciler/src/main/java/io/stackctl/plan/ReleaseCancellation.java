@@ -4,10 +4,13 @@ import io.stackctl.cluster.Birth;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Ids;
+import io.stackctl.cluster.Service;
+import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.release.Claims;
 import io.stackctl.release.Release;
+import io.stackctl.storage.WrittenStorage;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -84,7 +87,7 @@ public final class ReleaseCancellation {
                                     && live.spec().equals(key);
                     if (Release.key(base, live.id()).isPresent()) {
                         if (applied && PreDeployDependencies.isNew(release, key)) {
-                            services.put(name, key);
+                            keepOrRollBack(planner, release, base, live);
                         }
                     } else if (!live.createdAt().isBefore(release.revision().at())) {
                         planner.remove(live, true);
@@ -92,5 +95,21 @@ public final class ReleaseCancellation {
                 }));
         return planner.restoring(
                 stack, base, base.onFailure().filter(_ -> base.result() != StackRevision.Result.SETTLED));
+    }
+
+    /** A dependency keeps its new spec, unless that writes storage to which another service now returns. */
+    private static void keepOrRollBack(RevisionPlanner planner, Release release, StackRevision base, Service live) {
+        var state = release.cluster();
+        var slot = new Slot.Replica(1);
+        var before = Release.key(base, live.id()).orElseThrow();
+        boolean contested = WrittenStorage.of(state.spec(live), slot).stream()
+                .filter(storage -> !storage.isWrittenBy(state.spec(before), slot))
+                .anyMatch(storage ->
+                        base.services().values().stream().anyMatch(key -> storage.isWrittenBy(state.spec(key), slot)));
+        if (contested) {
+            planner.rollBack(live, before, state.spec(before), "rolled back to revision " + base.number(), false);
+        } else {
+            planner.draft.services.put(planner.draft.shortName(live.name()), live.spec());
+        }
     }
 }

@@ -14,12 +14,15 @@ import io.stackctl.spec.ServiceSpec;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Undoes an unfinished release: the services that it changed return to the last settled revision. Changes that an
  * operator made in the meantime are kept: replica counts, removals, and changes to other services.
  */
 public final class ReleaseUndo {
+    private static final int LOSSES_NAMED = 10;
+
     private final RevisionPlanner planner;
     private final Release release;
     private final ClusterState state;
@@ -76,8 +79,20 @@ public final class ReleaseUndo {
         }
         var refusals = planner.check(target.number());
         return refusals.isEmpty()
-                ? planner.restoring(release.stack(), target, Optional.empty())
+                ? planner.restoring(release.stack(), target, Optional.empty(), requested ? "" : lossNote())
                 : new Planned.Refused(refusals);
+    }
+
+    /** No client sees the plan of an automatic rollback, so the history names what the failed release has written. */
+    private String lossNote() {
+        var losses = DataLosses.of(planner.draft);
+        int more = losses.size() - LOSSES_NAMED;
+        return losses.stream()
+                        .limit(LOSSES_NAMED)
+                        .map(loss -> "; " + loss.subject() + ": data that the release wrote remains in volume "
+                                + loss.volume())
+                        .collect(Collectors.joining())
+                + (more > 0 ? "; and " + more + " more" : "");
     }
 
     private void restore(SpecKey key) {

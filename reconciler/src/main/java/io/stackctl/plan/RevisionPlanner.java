@@ -9,10 +9,14 @@ import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.ServiceLogins;
+import io.stackctl.cluster.Serving;
+import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
+import io.stackctl.release.Release;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.storage.WrittenStorage;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -63,9 +67,27 @@ final class RevisionPlanner {
             var spec = state.spec(live);
             draft.put(PlannedService.changed(state, live, live.started(rollback(spec, why), now), spec));
             draft.steps.add(ServiceStartStep.step(state, live, spec, spec));
+        } else if (isSuspended(live)) {
+            var spec = state.spec(live);
+            draft.put(PlannedService.changed(state, live, live.with(rollback(spec, why)), spec));
+            draft.steps.add(ServiceStartStep.step(state, live, spec, spec));
         } else {
             draft.keep(live, PlanStep.Keep.Reason.UNCHANGED);
         }
+    }
+
+    /** Whether a service that was being pruned gave its storage to a successor. A rollout then observes its return. */
+    private boolean isSuspended(Service live) {
+        return draft.revision()
+                        .filter(current -> Release.key(current, live.id()).isEmpty())
+                        .isPresent()
+                && !state.spec(live).mode().job()
+                && !WrittenStorage.of(state.spec(live), new Slot.Replica(1)).isEmpty()
+                && state.tasks()
+                        .of(live.id())
+                        .values()
+                        .anyMatch(task ->
+                                task.alive() && task.after().isPresent() && task.serving() instanceof Serving.Pending);
     }
 
     /** Recreates a removed service, with its previous registry credentials. */
@@ -150,13 +172,18 @@ final class RevisionPlanner {
 
     /** Adds the revision that restores {@code target} with the planned services, and returns the plan. */
     Planned restoring(Stack stack, StackRevision target, Optional<StackRevision.OnFailure> onFailure) {
+        return restoring(stack, target, onFailure, "");
+    }
+
+    /** {@code note} is appended to the revision's message. */
+    Planned restoring(Stack stack, StackRevision target, Optional<StackRevision.OnFailure> onFailure, String note) {
         var context = draft.context();
         long from = stack.current().map(StackRevision::number).orElse(0L);
         var revision = new StackRevision(
                 from + 1,
                 now,
                 context.author(),
-                context.message(),
+                context.message() + note,
                 target.gitRevision(),
                 Optional.of(target.number()),
                 draft.services,

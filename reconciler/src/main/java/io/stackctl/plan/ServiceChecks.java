@@ -8,6 +8,7 @@ final class ServiceChecks {
     static void run(PlanDraft draft) {
         PortConflicts.check(draft);
         FixedAddressCheck.run(draft);
+        LeftoverWriterCheck.check(draft);
         if (draft.refusals.isEmpty()) {
             ReservationCheck.check(draft);
         }

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Replaces the task of an outdated slot. */
 final class Replacement {
@@ -42,6 +43,26 @@ final class Replacement {
             }
         }
         changes.add(new Change.PutTask(TaskFactory.fresh(draft, service, place.slot(), after)));
+        draft.put(changes);
+    }
+
+    /** Stops the slot's selected tasks. If none stays, a replacement waits until it may use their storage again. */
+    static void suspend(Draft draft, Service service, Place place, Predicate<Task> selected) {
+        var staying = place.staying();
+        var changes = new ArrayList<Change>();
+        for (var task : staying) {
+            if (task.alive() && selected.test(task)) {
+                changes.add(new Change.PutTask(TaskShutdown.of(draft, task, Desired.SHUTDOWN)));
+            }
+        }
+        if (changes.isEmpty()) {
+            return;
+        }
+        if (changes.size() == staying.size()) {
+            var last = staying.getLast();
+            changes.add(new Change.PutTask(
+                    TaskFactory.again(draft, service, last, Optional.of(last.id()), draft.now(), last.attempts())));
+        }
         draft.put(changes);
     }
 

@@ -76,7 +76,9 @@ final class StartOrder {
             return false;
         }
         var unmet = holding(service);
-        return unmet.isEmpty() ? held(task) : unmet.get().service().progress() instanceof Progress.Rolling;
+        return unmet.isEmpty()
+                ? held(task) && !Writers.waits(task)
+                : unmet.get().service().progress() instanceof Progress.Rolling;
     }
 
     /** Whether a scheduled task has a waiting reason. */

@@ -7,13 +7,14 @@ import io.stackctl.schedule.Place;
 import java.util.Optional;
 
 /**
- * Starts a prepared task once its slot is free, its delay has elapsed and its service's dependencies are up. Stops the
- * old task when it is replaced.
+ * Starts a prepared task once its slot and its storage are free, its delay has elapsed and its service's dependencies
+ * are up. Stops the old task when it is replaced.
  */
 final class Starter implements Stage {
     @Override
     public void run(Draft draft) {
         var order = new StartOrder(draft);
+        var writers = new Writers(draft);
         for (var service : draft.services()) {
             if (service.removing()) {
                 continue;
@@ -28,14 +29,14 @@ final class Starter implements Stage {
                             // Whether it still waits, and whether the wait can succeed, depends on other services.
                             draft.keepAwake(service);
                         }
-                        start(draft, order, service, place, task);
+                        start(draft, order, writers, service, place, task);
                     }
                 }
             }
         }
     }
 
-    private static void start(Draft draft, StartOrder order, Service service, Place place, Task task) {
+    private static void start(Draft draft, StartOrder order, Writers writers, Service service, Place place, Task task) {
         var leased = Leases.holding(draft, service, place, task);
         if (draft.now().isBefore(task.notBefore())) {
             draft.wakeAt(service, task.notBefore());
@@ -44,9 +45,9 @@ final class Starter implements Stage {
         } else if (leased.isPresent()) {
             return; // Its agent will report when it ends.
         } else if (task.after().isPresent() ? free(draft, place, task) : placedOrAlone(place, task)) {
-            var unmet = order.holding(service);
-            if (unmet.isPresent()) {
-                hold(draft, service, task, unmet.get().words());
+            var obstacle = order.holding(service).map(StartOrder.Unmet::words).or(() -> writers.obstacle(task));
+            if (obstacle.isPresent()) {
+                hold(draft, service, task, obstacle.get());
             } else if (ReachabilityGate.known(draft, service, task)) {
                 var job = draft.spec(task).mode().job();
                 draft.put(released(draft, task).wanting(job ? Desired.COMPLETE : Desired.RUNNING));

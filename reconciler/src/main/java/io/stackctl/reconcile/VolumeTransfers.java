@@ -1,25 +1,26 @@
 package io.stackctl.reconcile;
 
 import io.stackctl.cluster.Change;
-import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.LocalVolume;
-import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
-import io.stackctl.schedule.Place;
 import io.stackctl.volume.VolumeMount;
-import java.util.ArrayList;
 import java.util.Optional;
 
 /** Stops the tasks of volumes that are being moved or imported, and ends transfers that are no longer renewed. */
 final class VolumeTransfers implements Stage {
     @Override
     public void run(Draft draft) {
+        new WriterHandover().run(draft);
         if (draft.sweeps()) {
             draft.state().volumes().forEach(volume -> expire(draft, volume));
         }
         for (var service : draft.services()) {
             if (!service.removing() && !draft.state().volumes().isEmpty()) {
-                draft.roster(service).places().forEach(place -> stop(draft, service, place));
+                // The replacement waits without a node until the transfer has ended, and is then placed with the data.
+                draft.roster(service)
+                        .places()
+                        .forEach(place ->
+                                Replacement.suspend(draft, service, place, task -> isTransferred(draft, task)));
             }
         }
     }
@@ -32,26 +33,6 @@ final class VolumeTransfers implements Stage {
                 draft.put(new Change.PutVolume(volume.with(Optional.empty())));
             }
         });
-    }
-
-    /** The replacement waits without a node until the transfer has ended, and is then placed with the data. */
-    private static void stop(Draft draft, Service service, Place place) {
-        var staying = place.staying();
-        var changes = new ArrayList<Change>();
-        for (var task : staying) {
-            if (task.alive() && isTransferred(draft, task)) {
-                changes.add(new Change.PutTask(TaskShutdown.of(draft, task, Desired.SHUTDOWN)));
-            }
-        }
-        if (changes.isEmpty()) {
-            return;
-        }
-        if (changes.size() == staying.size()) {
-            var last = staying.getLast();
-            changes.add(new Change.PutTask(
-                    TaskFactory.again(draft, service, last, Optional.of(last.id()), draft.now(), last.attempts())));
-        }
-        draft.put(changes);
     }
 
     private static boolean isTransferred(Draft draft, Task task) {

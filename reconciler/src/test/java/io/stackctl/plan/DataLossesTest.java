@@ -82,7 +82,7 @@ class DataLossesTest {
         assertThat(losses(stack(service("postgres", volume("data", "/pg")))))
                 .satisfiesExactly(
                         text -> assertThat(text).contains("volume data moves to /pg"),
-                        text -> assertThat(text).contains("mounts volume logs"));
+                        text -> assertThat(text).contains("no new service mounts volume logs"));
     }
 
     @Test
@@ -100,7 +100,7 @@ class DataLossesTest {
     @Test
     void volumesThatAreDisposableOrWereNeverUsedAreNoLoss() {
         var cache = volume("cache", "/cache", "", Map.of(MountSpec.Volume.DISPOSABLE_LABEL, "true"));
-        running(stack(service("db", DATA, cache)), "cache");
+        running(stack(service("db", cache), service("idle", DATA).withMode(new Mode.Replicated(0))), "cache");
 
         assertThat(losses(stack(service("db")))).isEmpty();
     }
@@ -114,6 +114,10 @@ class DataLossesTest {
                 .singleElement()
                 .asString()
                 .startsWith("demo_db: an earlier service of this name used volume data");
+        assertThat(losses(stack(service("db", DATA, volume("uploads", "/data/uploads")))))
+                .singleElement()
+                .asString()
+                .startsWith("demo_db:/data/uploads: a new mount hides");
     }
 
     @Test

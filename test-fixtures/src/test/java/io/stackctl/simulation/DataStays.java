@@ -125,7 +125,13 @@ final class DataStays implements Invariant {
         });
     }
 
-    private int data(String volume, NodeId node) {
+    /** Whether tasks may have left a copy of the volume behind on the operator's request. */
+    boolean wasGivenUp(String volume) {
+        return everFailedOver || partlyKnown.contains(volume);
+    }
+
+    /** The number of the data set in the node's copy of the volume. */
+    int data(String volume, NodeId node) {
         return disk(volume).computeIfAbsent(node, _ -> ++dataSets);
     }
 
@@ -137,7 +143,7 @@ final class DataStays implements Invariant {
         return used.computeIfAbsent(volume, _ -> new TreeMap<>());
     }
 
-    private static Stream<MountSpec.Volume> volumes(ServiceSpec spec) {
+    static Stream<MountSpec.Volume> volumes(ServiceSpec spec) {
         // The model treats a stack's one data directory, /srv/STACK, as the volume that records its location.
         return spec.container().mounts().stream()
                 .map(mount -> mount instanceof MountSpec.Bind bind

@@ -37,6 +37,8 @@ final class Operator {
     private final Handlers handlers;
     private final DockerCalls docker;
     private final VolumeCommands volumes;
+    final DataLedger ledger;
+    private final OneWriter writers = new OneWriter();
     private final Map<String, StackModel> models = new TreeMap<>();
     private int runs;
 
@@ -45,6 +47,8 @@ final class Operator {
         handlers = new Handlers(world);
         docker = new DockerCalls(world, handlers);
         volumes = new VolumeCommands(world);
+        ledger = new DataLedger(volumes.model);
+        world.invariants.addAll(List.of(ledger, writers));
         for (var stack : OperatorScript.STACKS) {
             var model = new StackModel(world, stack);
             models.put(stack, model);
@@ -70,6 +74,12 @@ final class Operator {
             case OperatorCommand.DockerDeploy(var file, var prune) ->
                 done(() -> {
                     model(file.stack()).dockerDeploy();
+                    ledger.deployedWithDocker(file);
+                    if (prune) {
+                        writers.deployed(world.leader.asked(), file, true);
+                    } else {
+                        writers.requested(world.leader.asked(), file.spec().services());
+                    }
                     docker.deploy(file, prune);
                 });
             case OperatorCommand.Abort(var stack) -> isOpen(stack) && rollback(stack, 0);
@@ -134,7 +144,12 @@ final class Operator {
 
     private boolean deploy(OperatorCommand.Deploy deploy) {
         var model = model(deploy.file().stack());
+        var before = world.leader.asked();
         var deployed = handlers.deploy(deploy);
+        deployed.ifPresent(reply -> {
+            ledger.deployed(deploy.file(), reply.plan().orElseThrow());
+            writers.deployed(before, deploy.file(), deploy.prune());
+        });
         deployed.ifPresentOrElse(
                 reply -> model.deployed(deploy, reply.plan().orElseThrow()), () -> model.refused(handlers.refusal()));
         return deployed.isPresent();
@@ -152,6 +167,7 @@ final class Operator {
         boolean aborts = to == 0 && isOpen(stack);
         var begun = handlers.ask(new StackRequests.Rollback(
                 handlers.id(), stack, Optional.of((long) to).filter(_ -> to > 0), "", ""));
+        begun.ifPresent(reply -> ledger.planned(reply.plan().orElseThrow()));
         begun.ifPresent(reply -> model(stack).rolledBack(reply.plan().orElseThrow(), aborts));
         return begun.isPresent();
     }
@@ -185,8 +201,17 @@ final class Operator {
 
     private boolean rollback(String stack, Service live) {
         var done = handlers.ask(new ServiceRequests.Rollback(handlers.id(), live.name()));
+        done.ifPresent(reply -> {
+            var state = world.leader.asked();
+            ledger.announced(RequestReader.warnings(reply));
+            writers.requested(
+                    state, List.of(state.spec(state.services().get(live.id()).orElseThrow())));
+        });
         done.ifPresent(reply -> model(stack)
-                .serviceRolledBack(live, !RequestReader.warnings(reply).isEmpty()));
+                .serviceRolledBack(
+                        live,
+                        RequestReader.warnings(reply).stream()
+                                .anyMatch(text -> text.contains("this change joins it"))));
         return done.isPresent();
     }
 

@@ -113,6 +113,7 @@ final class OperatorScript {
     private OperatorCommand volumeCommand(String stack) {
         var mounted = Objects.requireNonNull(files.get(stack)).services().values().stream()
                 .flatMap(service -> service.volumes.stream())
+                .map(ServiceFile::volume)
                 .toList();
         var volume = stack + "_" + (mounted.isEmpty() ? "data" : mounted.get(storage.nextInt(mounted.size())));
         return switch (storage.nextInt(10)) {
@@ -158,6 +159,9 @@ final class OperatorScript {
             for (int i = oneIn(10) ? 0 : 1 + random.nextInt(2); i > 0; i--) {
                 change(services);
             }
+            if (volumes && storage.nextBoolean()) {
+                new StorageEdits(storage).apply(services);
+            }
         }
         var names = List.copyOf(services.keySet());
         services.forEach((name, service) -> {
@@ -188,6 +192,7 @@ final class OperatorScript {
             case 1 -> services.keySet().removeIf(other -> other.equals(name) && services.size() > 1);
             case 2, 3 -> {
                 services.remove(name);
+                service.formerName = name;
                 services.putIfAbsent(any(NAMES), service);
                 newVersion(service);
             }

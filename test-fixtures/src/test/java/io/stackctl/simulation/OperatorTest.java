@@ -45,7 +45,8 @@ class OperatorTest {
                 assertThat(coverage.counted()).containsKey(command.getSimpleName());
             }
             assertThat(coverage.counted())
-                    .containsKeys("exit Converged", "exit Canary", "exit RolledBack", "exit Failed", "exit Superseded");
+                    .containsKeys("exit Converged", "exit Canary", "exit RolledBack", "exit Failed", "exit Superseded")
+                    .containsKeys("record read", "record read after a rename", "loss announced");
         }
     }
 

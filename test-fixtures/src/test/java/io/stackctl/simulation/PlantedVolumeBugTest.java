@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
+import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** {@link DataStays} finds a reconciler that separates tasks from their data. */
+/** The invariants about data find a reconciler or a planner that lacks one of the rules. */
 @Tag("simulation")
 class PlantedVolumeBugTest {
     private static final int SEEDS = 2_000;
@@ -28,16 +30,49 @@ class PlantedVolumeBugTest {
                 .isTrue();
     }
 
+    @Test
+    void aReconcilerThatStartsASuccessorBesideTheDepartingWriterIsFound() {
+        assertThat(isFound(
+                        OneWriter.class,
+                        "two writers",
+                        scenario -> scenario.world.leader.sees = PlantedVolumeBugTest::withoutMounts))
+                .isTrue();
+    }
+
+    @Test
+    void aPlanThatNamesNoLossIsFound() {
+        assertThat(isFound(
+                        DataLedger.class,
+                        "no plan said so",
+                        scenario -> scenario.operator.ledger.readsAnnouncements = false))
+                .isTrue();
+    }
+
+    private static ClusterState withoutMounts(ClusterState state) {
+        return state.with(state.specs()
+                .keys()
+                .<Change>map(key -> {
+                    var spec = state.spec(key);
+                    return new Change.PutSpec(
+                            key, spec.withContainer(spec.container().withMounts(List.of())));
+                })
+                .toList());
+    }
+
     private static boolean isFound(UnaryOperator<ClusterState> bug) {
+        return isFound(DataStays.class, "starts without its data", scenario -> scenario.world.leader.sees = bug);
+    }
+
+    private static boolean isFound(Class<? extends Invariant> finder, String message, Consumer<OperatorScenario> bug) {
         return LongStream.range(0, SEEDS).anyMatch(seed -> {
             var scenario = OperatorScenario.ofNodes(3);
-            scenario.world.invariants.removeIf(invariant -> !(invariant instanceof DataStays));
-            scenario.world.leader.sees = bug;
+            scenario.world.invariants.removeIf(invariant -> !finder.isInstance(invariant));
+            bug.accept(scenario);
             try {
                 OperatorScript.of(seed).forEach(scenario.operator::run);
                 return false;
             } catch (Violation violation) {
-                return String.valueOf(violation.getMessage()).contains("starts without its data");
+                return String.valueOf(violation.getMessage()).contains(message);
             }
         });
     }

@@ -38,6 +38,9 @@ final class ServiceFile {
     /** The volume that is a bound directory of the host. */
     static final String DATA_DIRECTORY = "path.srv";
 
+    /** The directory of a volume on which a nested volume is mounted. */
+    static final String NESTED = "/sub";
+
     enum Kind {
         REPLICATED,
         GLOBAL,
@@ -62,8 +65,14 @@ final class ServiceFile {
     boolean startFirst;
     boolean rollsBack;
 
-    /** The stack's volumes that it mounts. The one named {@code cache} is disposable. */
+    /** Its mounts, as {@code VOLUME} or {@code VOLUME:TARGET}. The volume named {@code cache} is disposable. */
     SortedSet<String> volumes = new TreeSet<>();
+
+    /** The volumes that the file declares as external. */
+    SortedSet<String> external = new TreeSet<>();
+
+    /** Its name in the previous file, if this file renames it. */
+    String formerName = "";
 
     boolean readOnly;
 
@@ -90,6 +99,7 @@ final class ServiceFile {
         copy.startFirst = startFirst;
         copy.rollsBack = rollsBack;
         copy.volumes = new TreeSet<>(volumes);
+        copy.external = new TreeSet<>(external);
         copy.readOnly = readOnly;
         copy.project = project;
         copy.node = node;
@@ -137,6 +147,16 @@ final class ServiceFile {
         return labelled(spec.withContainer(mounting(spec.container(), stack).withFiles(secrets, configs)), stack);
     }
 
+    static String volume(String mount) {
+        return mount.replaceFirst(":.*", "");
+    }
+
+    static String target(String mount) {
+        return mount.contains(":")
+                ? mount.substring(mount.indexOf(':') + 1)
+                : mount.equals(DATA_DIRECTORY) ? "/srv" : "/" + mount;
+    }
+
     static String archiveName(String stack, String service) {
         return stack + "_files." + service;
     }
@@ -157,20 +177,27 @@ final class ServiceFile {
     private ContainerSpec mounting(ContainerSpec container, String stack) {
         var mounts = new ArrayList<MountSpec>();
         var containerLabels = new TreeMap<>(container.labels());
-        for (var name : volumes) {
+        for (var mount : volumes) {
+            var name = volume(mount);
             if (name.equals(DATA_DIRECTORY)) {
                 containerLabels.put(Namespace.LABEL, stack);
                 containerLabels.put(DataDirectory.LABEL + "srv", "/srv/" + stack);
-                mounts.add(new MountSpec.Bind("/srv/" + stack, "/srv", readOnly, Optional.empty(), true));
+                mounts.add(new MountSpec.Bind("/srv/" + stack, target(mount), readOnly, Optional.empty(), true));
                 continue;
             }
 
-            var labels = name.equals("cache")
-                    ? Map.of(MountSpec.Volume.DISPOSABLE_LABEL, "true")
-                    : project ? Map.of(MountSpec.Volume.SHARED_LABEL, "true") : Map.<String, String>of();
+            var labels = new TreeMap<String, String>();
+            if (name.equals("cache") || project) {
+                labels.put(
+                        name.equals("cache") ? MountSpec.Volume.DISPOSABLE_LABEL : MountSpec.Volume.SHARED_LABEL,
+                        "true");
+            }
+            if (!external.contains(name)) {
+                labels.put(Namespace.LABEL, stack);
+            }
             mounts.add(new MountSpec.Volume(
                     Optional.of(stack + "_" + name),
-                    "/" + name,
+                    target(mount),
                     readOnly,
                     false,
                     Optional.empty(),
@@ -231,6 +258,8 @@ final class ServiceFile {
                 + (externals ? " externals" : "")
                 + (reserves ? " reserves" : "")
                 + volumes.stream().map(" volume="::concat).collect(Collectors.joining())
+                + external.stream().map(" external="::concat).collect(Collectors.joining())
+                + (formerName.isEmpty() ? "" : " was=" + formerName)
                 + (readOnly ? " read-only" : "") + (upload == 0 ? "" : " upload=" + upload)
                 + (project ? " project" : "") + (node.isEmpty() ? "" : " node=" + node)
                 + (startFirst ? " start-first" : "")

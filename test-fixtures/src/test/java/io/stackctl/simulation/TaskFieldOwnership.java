@@ -13,11 +13,25 @@ import java.util.Set;
  */
 final class TaskFieldOwnership implements Invariant {
     private static final Set<String> CREATE =
-            Set.of("VolumeTransfers", "Evacuator", "Restarter", "Replicator", "Updater");
-    private static final Set<String> END =
-            Set.of("VolumeTransfers", "Evacuator", "Restarter", "Replicator", "Updater", "Starter", "Router");
-    private static final Set<String> ROUTE =
-            Set.of("VolumeTransfers", "Evacuator", "Restarter", "Replicator", "Updater", "Starter", "Router");
+            Set.of("VolumeTransfers", "WriterHandover", "Evacuator", "Restarter", "Replicator", "Updater");
+    private static final Set<String> END = Set.of(
+            "VolumeTransfers",
+            "WriterHandover",
+            "Evacuator",
+            "Restarter",
+            "Replicator",
+            "Updater",
+            "Starter",
+            "Router");
+    private static final Set<String> ROUTE = Set.of(
+            "VolumeTransfers",
+            "WriterHandover",
+            "Evacuator",
+            "Restarter",
+            "Replicator",
+            "Updater",
+            "Starter",
+            "Router");
 
     @Override
     public void changed(World world, String who, ClusterState state, Optional<Task> before, Task is) {

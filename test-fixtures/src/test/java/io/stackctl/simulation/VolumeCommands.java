@@ -13,7 +13,7 @@ final class VolumeCommands {
     private static final int STEPS_UNTIL_STOPPED = 40;
 
     private final World world;
-    private final DataStays model = new DataStays();
+    final DataStays model = new DataStays();
 
     VolumeCommands(World world) {
         this.world = world;

@@ -165,7 +165,8 @@ class VolumePlacementTest {
                 0,
                 known.dataPath());
         steps.world.leader.request(new Change.PutNode(node.with(description, steps.world.now)));
-        steps.world.invariants.removeIf(DataStays.class::isInstance);
+        // These invariants model every volume as local.
+        steps.world.invariants.removeIf(invariant -> invariant instanceof DataStays || invariant instanceof DataLedger);
         steps.deploy("db good:1 replicas=1 volume=data");
         steps.accepted(new OperatorCommand.Drain(0, true));
         steps.scenario.comesToRest();

@@ -18,6 +18,7 @@ import io.stackctl.plan.Refusal.PreDeployRuns;
 import io.stackctl.plan.Refusal.Predefined;
 import io.stackctl.plan.Refusal.Reserved;
 import io.stackctl.plan.Refusal.RevisionNeeds;
+import io.stackctl.plan.Refusal.SecondWriter;
 import io.stackctl.plan.Refusal.StalePlan;
 import io.stackctl.plan.Refusal.UnfitAddresses;
 import io.stackctl.plan.Refusal.UnfitOption;
@@ -66,6 +67,7 @@ public final class PlanRefusals {
             case NameTaken _, AlreadyExists _ -> Refusal.Kind.ALREADY_EXISTS;
             case ExternalMissing _, Unknown _, UnknownRevision _ -> Refusal.Kind.NOT_FOUND;
             case PortTaken _,
+                    SecondWriter _,
                     NetworkInUse _,
                     InUse _,
                     Predefined _,

@@ -1,0 +1,29 @@
+package io.stackctl.reconcile;
+
+import io.stackctl.cluster.Desired;
+
+/**
+ * Stops a task whose storage passes to another service. Its replacement waits, and takes the storage back if the
+ * successor fails or is rolled back. A job is left to finish, because a replacement would run it twice.
+ */
+final class WriterHandover implements Stage {
+    @Override
+    public void run(Draft draft) {
+        var writers = new Writers(draft);
+        for (var service : draft.services()) {
+            if (service.removing() || draft.spec(service).mode().job()) {
+                continue;
+            }
+            for (var place : draft.roster(service).places()) {
+                Replacement.suspend(draft, service, place, task -> {
+                    if (task.desired() == Desired.READY || !writers.mayBeOutranked(task)) {
+                        return false;
+                    }
+                    // The rival belongs to another service, whose changes do not wake this one.
+                    draft.keepAwake(service);
+                    return writers.mustYield(task);
+                });
+            }
+        }
+    }
+}

@@ -1,0 +1,256 @@
+package io.stackctl.reconcile;
+
+import io.stackctl.cluster.Desired;
+import io.stackctl.cluster.Node;
+import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Service;
+import io.stackctl.cluster.ServiceId;
+import io.stackctl.cluster.SpecKey;
+import io.stackctl.cluster.Stack;
+import io.stackctl.cluster.StackRevision;
+import io.stackctl.cluster.Task;
+import io.stackctl.cluster.TaskKey;
+import io.stackctl.release.Release;
+import io.stackctl.spec.AnonymousVolumes;
+import io.stackctl.spec.Rollout;
+import io.stackctl.spec.RunOnce;
+import io.stackctl.storage.WrittenStorage;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/*
+ * Two tasks are rivals if they belong to different services, write the same storage, one of them is departing, and no
+ * file asked for both. A task never starts while a rival may run. Which of them runs follows from their ranks, which
+ * are derived from the state, so a rollback reverses a handover without any record of it.
+ */
+/** Keeps a departing writer and its successor from using the same storage at once. An instance serves one stage. */
+final class Writers {
+    private static final String WAIT = "waiting for exclusive use of ";
+
+    /** A task's right to a storage, lowest first. */
+    private enum Rank {
+        REMOVED,
+        /** The service's spec no longer writes the storage, or the stack no longer has the service. */
+        DEPARTING,
+        /** The service's rollout failed while a pruned service could still take its place. */
+        FAILED,
+        /** The service is being pruned, but is what the stack returns to if the release fails. */
+        FALLBACK,
+        CURRENT;
+
+        boolean departs() {
+            return this != FAILED && this != CURRENT;
+        }
+    }
+
+    private record Rival(Task task, WrittenStorage storage, int precedence) {}
+
+    private final Draft draft;
+    private @Nullable Map<String, Map<ServiceId, List<TaskKey>>> index;
+
+    Writers(Draft draft) {
+        this.draft = draft;
+    }
+
+    /** Why the task must not start yet; empty if no rival is in its way. */
+    Optional<String> obstacle(Task task) {
+        return rivals(task)
+                .filter(rival -> mayRun(rival.task()) || (rival.precedence() > 0 && isAboutToRun(rival.task())))
+                .findFirst()
+                .map(rival -> WAIT + rival.storage().description() + ", which service "
+                        + service(rival.task()).name() + " writes");
+    }
+
+    /** Whether a rival may ever outrank the task while its service and stack stay as they are. */
+    boolean mayBeOutranked(Task task) {
+        return WrittenStorage.of(draft.spec(task), task.slot()).stream()
+                .anyMatch(storage -> rank(task, storage) != Rank.CURRENT);
+    }
+
+    /** Whether a rival of higher rank is prepared and waits only for the storage. A missing image then stops nothing. */
+    boolean mustYield(Task task) {
+        return rivals(task)
+                .filter(rival -> rival.precedence() > 0)
+                .map(Rival::task)
+                .anyMatch(other -> other.desired() == Desired.READY && other.phase() == Phase.READY && waits(other));
+    }
+
+    /** Whether the task is held because of a rival. */
+    static boolean waits(Task task) {
+        return task.waiting().filter(why -> why.startsWith(WAIT)).isPresent();
+    }
+
+    private static boolean mayRun(Task task) {
+        return task.desired() != Desired.READY && (task.wanted() || task.node().isPresent());
+    }
+
+    /** Includes a restart, so that the storage does not change hands between two attempts. */
+    private static boolean isAboutToRun(Task task) {
+        return task.staying() && (task.phase() == Phase.READY || task.after().isPresent());
+    }
+
+    private Stream<Rival> rivals(Task task) {
+        return WrittenStorage.of(draft.spec(task), task.slot()).stream().flatMap(storage -> {
+            var own = rank(task, storage);
+            return index().getOrDefault(storage.name(), new TreeMap<>()).entrySet().stream()
+                    .filter(entry -> !entry.getKey().equals(task.service()))
+                    .flatMap(entry -> entry.getValue().stream())
+                    .flatMap(key -> draft.state().tasks().get(key).stream())
+                    .filter(other -> mayMeet(task, other, storage))
+                    .filter(other -> compete(task, own, other, rank(other, storage), storage))
+                    .map(other -> new Rival(other, storage, rank(other, storage).compareTo(own)));
+        });
+    }
+
+    /** Tasks on a lost node are not waited for elsewhere, as in the replacement of a slot. */
+    private boolean mayMeet(Task task, Task other, WrittenStorage storage) {
+        if (task.node().isEmpty() || other.node().isEmpty() || task.node().equals(other.node())) {
+            return true;
+        }
+        return !draft.lost(other.node()) && (!storage.local() || isShared(task, storage) || isShared(other, storage));
+    }
+
+    private boolean isShared(Task task, WrittenStorage storage) {
+        return task.node()
+                .flatMap(draft.state().nodes()::get)
+                .map(Node::description)
+                .flatMap(Node.Description::engine)
+                .filter(engine -> engine.sharedVolumes().contains(storage.name()))
+                .isPresent();
+    }
+
+    private boolean compete(Task one, Rank rank, Task other, Rank otherRank, WrittenStorage storage) {
+        if (!rank.departs() && !otherRank.departs()) {
+            return false;
+        }
+        if ((!rank.departs() && startsFirst(one)) || (!otherRank.departs() && startsFirst(other))) {
+            return false;
+        }
+        if (rank == Rank.REMOVED || otherRank == Rank.REMOVED) {
+            return true;
+        }
+        // A pre-deploy command or a run is meant to work beside the service's running tasks.
+        return RunOnce.source(draft.spec(one)).isEmpty()
+                && RunOnce.source(draft.spec(other)).isEmpty()
+                && !declaredTogether(one, other, storage)
+                && !(rank.departs() && predates(other, one))
+                && !(otherRank.departs() && predates(one, other));
+    }
+
+    private boolean startsFirst(Task task) {
+        var spec = draft.spec(task);
+        return !spec.mode().job() && spec.order(spec.update()) == Rollout.Order.START_FIRST;
+    }
+
+    private boolean declaredTogether(Task one, Task other, WrittenStorage storage) {
+        return stack(service(one)).stream()
+                .flatMap(stack -> Stream.concat(stack.current().stream(), stack.settledBefore().stream()))
+                .anyMatch(revision -> declares(revision, one, storage) && declares(revision, other, storage));
+    }
+
+    private boolean declares(StackRevision revision, Task task, WrittenStorage storage) {
+        return Release.key(revision, task.service())
+                .flatMap(draft.state().specs()::get)
+                .filter(spec -> storage.isWrittenBy(spec, task.slot()))
+                .isPresent();
+    }
+
+    /** Whether a service outside the departing task's stack already shared the storage before the departure. */
+    private boolean predates(Task task, Task departing) {
+        var service = service(task);
+        var leaving = service(departing);
+        var since = isPruned(leaving)
+                ? stack(leaving).flatMap(Stack::current).orElseThrow().at()
+                : leaving.updatedAt();
+        return (service.stack().isEmpty() || !service.stack().equals(leaving.stack()))
+                && service.updatedAt().isBefore(since);
+    }
+
+    private Rank rank(Task task, WrittenStorage storage) {
+        var service = service(task);
+        if (service.removing()) {
+            return Rank.REMOVED;
+        }
+        var wanted = wanted(service);
+        if (!task.spec().equals(wanted)
+                && draft.state()
+                        .specs()
+                        .get(wanted)
+                        .filter(spec -> !storage.isWrittenBy(spec, task.slot()))
+                        .isPresent()) {
+            return Rank.DEPARTING;
+        }
+        var fallback = stack(service).flatMap(Stack::settledBefore);
+        if (isPruned(service)) {
+            return fallback.flatMap(revision -> Release.key(revision, service.id()))
+                            .isPresent()
+                    ? Rank.FALLBACK
+                    : Rank.DEPARTING;
+        }
+        boolean replaceable = Release.failure(service).isPresent()
+                && fallback.stream()
+                        .flatMap(revision -> revision.services().values().stream())
+                        .anyMatch(key -> stack(service)
+                                .flatMap(Stack::current)
+                                .filter(current -> current.result() != StackRevision.Result.SETTLED
+                                        && Release.key(current, key.service()).isEmpty())
+                                .isPresent());
+        return replaceable ? Rank.FAILED : Rank.CURRENT;
+    }
+
+    /** The revision is ahead of the service while pre-deploy commands run, and after the service has rolled back alone. */
+    private SpecKey wanted(Service service) {
+        return stack(service)
+                .flatMap(Stack::current)
+                .flatMap(revision -> Release.key(revision, service.id())
+                        .filter(key -> revision.waits() || key.version().compareTo(service.version()) > 0))
+                .orElse(service.spec());
+    }
+
+    private boolean isPruned(Service service) {
+        return !service.preDeploy()
+                && stack(service)
+                        .flatMap(Stack::current)
+                        .filter(revision -> Release.key(revision, service.id()).isEmpty())
+                        .isPresent();
+    }
+
+    private Optional<Stack> stack(Service service) {
+        return service.stack().flatMap(draft.state().stacks()::get);
+    }
+
+    private Service service(Task task) {
+        return draft.state().services().get(task.service()).orElseThrow();
+    }
+
+    /** The tasks that have not ended, by the storage that they write. Quarantined services may have lost a spec. */
+    private Map<String, Map<ServiceId, List<TaskKey>>> index() {
+        if (index != null) {
+            return index;
+        }
+        var writers = new TreeMap<String, Map<ServiceId, List<TaskKey>>>();
+        var state = draft.state();
+        for (var service : state.services()) {
+            boolean mounts = state.specs()
+                    .get(service.spec())
+                    .filter(spec -> !AnonymousVolumes.mounts(spec).isEmpty())
+                    .isPresent();
+            for (var task : state.tasks().of(service.id())) {
+                if (task.alive() && (mounts || !task.version().equals(service.version()))) {
+                    state.specs().get(task.spec()).stream()
+                            .flatMap(spec -> WrittenStorage.of(spec, task.slot()).stream())
+                            .forEach(storage -> writers.computeIfAbsent(storage.name(), _ -> new TreeMap<>())
+                                    .computeIfAbsent(service.id(), _ -> new ArrayList<>())
+                                    .add(task.key()));
+                }
+            }
+        }
+        index = writers;
+        return writers;
+    }
+}

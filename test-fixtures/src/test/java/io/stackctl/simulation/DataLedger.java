@@ -1,0 +1,216 @@
+package io.stackctl.simulation;
+
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.SpecKey;
+import io.stackctl.cluster.Stack;
+import io.stackctl.cluster.StackRevision;
+import io.stackctl.cluster.Task;
+import io.stackctl.cluster.TaskKey;
+import io.stackctl.plan.DataLoss;
+import io.stackctl.plan.ObjectKind;
+import io.stackctl.plan.PlanStep;
+import io.stackctl.plan.StackPlan;
+import io.stackctl.spec.RunOnce;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.volume.VolumeUsers;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Every task writes numbered records to its mounts. The replica's next task must find each of them at the same path,
+ * unless the cluster announced the loss or the operator gave the data up.
+ */
+final class DataLedger implements Invariant {
+    /** Where a path of a container leads: a file in one copy of a volume. */
+    private record Location(String volume, int dataSet, String file) {}
+
+    private record Entry(int number, String service, SpecKey writer, String path, Location location) {}
+
+    /** A test clears this to simulate a planner that names no loss. */
+    boolean readsAnnouncements = true;
+
+    private final DataStays disks;
+
+    /** The records that each replica, such as {@code a_db.1}, has written or has seen. */
+    private final Map<String, List<Entry>> entries = new TreeMap<>();
+
+    /** The first name of each renamed service. */
+    private final Map<String, String> origins = new TreeMap<>();
+
+    private final Set<String> services = new TreeSet<>();
+    private final Set<String> announcements = new TreeSet<>();
+    private final Set<String> unplannedStacks = new TreeSet<>();
+    private int records;
+
+    DataLedger(DataStays disks) {
+        this.disks = disks;
+    }
+
+    void deployed(StackFile file, StackPlan plan) {
+        planned(plan);
+        file.byFullName().forEach((name, service) -> {
+            var former = file.stack() + "_" + service.formerName;
+            if (services.add(name) && removes(plan, former)) {
+                origins.put(name, origins.getOrDefault(former, former));
+            }
+        });
+        // A name that returns beside its renamed self belongs to another service.
+        var seen = new TreeSet<String>();
+        for (var name : file.byFullName().keySet()) {
+            if (!seen.add(origins.getOrDefault(name, name))) {
+                entries.keySet().removeIf(replica -> replica.startsWith(origins.getOrDefault(name, name) + "."));
+                origins.put(name, name + "#" + ++records);
+            }
+        }
+    }
+
+    private static boolean removes(StackPlan plan, String service) {
+        return plan.steps().stream()
+                .anyMatch(step -> step instanceof PlanStep.Remove
+                        && step.subject().kind() == ObjectKind.SERVICE
+                        && step.subject().name().equals(service));
+    }
+
+    void planned(StackPlan plan) {
+        announced(plan.dataLoss().stream().map(DataLoss::sentence).toList());
+    }
+
+    void announced(List<String> texts) {
+        if (readsAnnouncements) {
+            announcements.addAll(texts);
+        }
+    }
+
+    /** Docker's CLI has no plan, and removes services without asking the cluster what that means. */
+    void deployedWithDocker(StackFile file) {
+        unplannedStacks.add(file.stack());
+    }
+
+    /** An automatic rollback has no client, so its revision's message names the losses. */
+    @Override
+    public void committed(World world, List<Change> changes) {
+        for (var change : changes) {
+            if (change instanceof Change.PutStack(var stack)) {
+                stack.current().ifPresent(revision -> announced(List.of(revision.message())));
+            }
+        }
+    }
+
+    @Override
+    public void beforeStart(World world, NodeId node, TaskKey key) {
+        var task = world.state.tasks().get(key).filter(Task::staying);
+        if (task.isEmpty()) {
+            return;
+        }
+        var spec = world.state.spec(task.get().spec());
+        if (spec.mode().job() || RunOnce.source(spec).isPresent()) {
+            return;
+        }
+        var replica = origins.getOrDefault(spec.name(), spec.name()) + "."
+                + task.get().slot().suffix();
+        var visible = new ArrayList<Entry>();
+        for (var entry : entries.getOrDefault(replica, List.of())) {
+            var found = locate(spec, node, entry.path());
+            if (found.equals(Optional.of(entry.location()))) {
+                world.coverage.count(
+                        entry.service().equals(spec.name()) ? "record read" : "record read after a rename");
+                visible.add(entry);
+            } else {
+                Violation.unless(
+                        mayBeLost(world, task.get(), entry, found),
+                        "%s of %s cannot read %s, and no plan said so; the path leads to %s",
+                        key,
+                        spec.name(),
+                        entry,
+                        found);
+            }
+        }
+        write(task.get(), spec, node, visible);
+        entries.put(replica, visible);
+    }
+
+    /** One record in each mount, and one in the directory that a nested mount may later cover. */
+    private void write(Task task, ServiceSpec spec, NodeId node, List<Entry> written) {
+        for (var mount : DataStays.volumes(spec).toList()) {
+            for (var path : List.of(mount.target() + "/file", mount.target() + ServiceFile.NESTED + "/file")) {
+                boolean known = written.stream().anyMatch(entry -> entry.path().equals(path));
+                if (!known && !mount.readOnly()) {
+                    locate(spec, node, path)
+                            .ifPresent(location ->
+                                    written.add(new Entry(++records, spec.name(), task.spec(), path, location)));
+                }
+            }
+        }
+    }
+
+    /** Empty if the path is not in a volume that keeps its data. A global service's slot never changes its node. */
+    private Optional<Location> locate(ServiceSpec spec, NodeId node, String path) {
+        return DataStays.volumes(spec)
+                .filter(mount -> path.startsWith(mount.target() + "/"))
+                .max(Comparator.comparingInt(mount -> mount.target().length()))
+                .filter(mount -> !mount.disposable())
+                .map(mount -> new Location(
+                        mount.name().orElseThrow(),
+                        spec.mode().onEachNode() ? 0 : disks.data(mount.name().orElseThrow(), node),
+                        path.substring(mount.target().length())));
+    }
+
+    private boolean mayBeLost(World world, Task task, Entry entry, Optional<Location> found) {
+        var volume = entry.location().volume();
+        var name = world.state.spec(task.spec()).name();
+        if (wasForgottenWithItsService(world, task, entry, found) || disks.wasGivenUp(volume)) {
+            return true;
+        }
+        boolean announced = announcements.stream()
+                .anyMatch(text -> text.matches(".*volume " + volume + "\\b.*")
+                        && (text.contains(entry.service() + ":") || text.contains(name + ":")));
+        if (announced) {
+            world.coverage.count("loss announced");
+        }
+        // Nothing distinguishes a rename that also drops a mount from the removal of one of the volume's services.
+        boolean shared = !name.equals(entry.service())
+                && found.isEmpty()
+                && !VolumeUsers.of(world.state).names(volume).stream().allMatch(entry.service()::equals);
+        return announced
+                || shared
+                || unplannedStacks.contains(name.substring(0, name.indexOf('_')))
+                || neverTookOver(world, task, entry);
+    }
+
+    /** After a removal, the cluster knows which volumes a replicated service had, but not their paths, and nothing of a global service. */
+    private static boolean wasForgottenWithItsService(World world, Task task, Entry entry, Optional<Location> found) {
+        var spec = world.state.spec(task.spec());
+        var volume = entry.location().volume();
+        boolean moved = DataStays.volumes(spec).anyMatch(mount -> mount.name().equals(Optional.of(volume)))
+                && found.filter(location -> location.volume().equals(volume)
+                                && location.file().equals(entry.location().file()))
+                        .isEmpty();
+        return world.state
+                        .services()
+                        .get(entry.writer().service())
+                        .filter(writer -> !writer.removing())
+                        .isEmpty()
+                && (moved || spec.mode().onEachNode());
+    }
+
+    /** The writer's update failed without a rollback of the stack, and the slot continues with what it had before. */
+    private static boolean neverTookOver(World world, Task task, Entry entry) {
+        var service = world.state.services().get(task.service()).orElseThrow();
+        return !entry.writer().service().equals(task.service())
+                ? entry.writer().service().compareTo(task.service()) > 0
+                : entry.writer().version().compareTo(task.version()) > 0
+                        && (!task.version().equals(service.version())
+                                || service.stack()
+                                        .flatMap(world.state.stacks()::get)
+                                        .flatMap(Stack::current)
+                                        .flatMap(StackRevision::restores)
+                                        .isEmpty());
+    }
+}
