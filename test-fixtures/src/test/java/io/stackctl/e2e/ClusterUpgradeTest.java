@@ -12,25 +12,35 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Upgrades a cluster without multi-node networks one node at a time, while its services are under load. */
+/** Upgrades a cluster one node at a time, while its services are under load. */
 @Tag("cluster")
 @Isolated("three nodes need the whole host")
 class ClusterUpgradeTest {
     private static final long SOME = 1_000;
 
     /**
-     * The first hosts are the managers. Before the upgrade the daemon itself serves ports and DNS, so requests are
+     * The first hosts are the managers. A daemon of format 1 serves ports and DNS itself, so requests are
      * refused while it is down.
      */
     @ParameterizedTest(name = "{0} managers, in the order {1}")
     @CsvSource({"1, 1 2 3", "3, 2 3 1"})
     void whatAnsweredGoesOnAnsweringAndContainersJoinTheNetworksWithoutARestart(int managers, String order)
             throws IOException {
-        var former = FormerBuild.of(FormerBuild.FORMAT_1);
+        upgrade(FormerBuild.FORMAT_1, managers, order);
+    }
+
+    @Test
+    void thePreviousReleaseIsUpgradedUnderLoadWithoutRestartingAContainer() throws IOException {
+        upgrade(FormerBuild.PREVIOUS, 3, "2 3 1");
+    }
+
+    private static void upgrade(String release, int managers, String order) throws IOException {
+        var former = FormerBuild.of(release);
         try (var cluster = LabCluster.found(Lab.start(3), managers, former)) {
             var ways = new ClusterConnectivity(cluster);
             ways.place(cluster.leader());

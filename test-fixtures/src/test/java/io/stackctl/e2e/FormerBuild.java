@@ -11,6 +11,9 @@ final class FormerBuild {
     /** A version without multi-node networks, in which each node served DNS and published ports for its own tasks. */
     static final String FORMAT_1 = "57e800e";
 
+    /** The latest release, which writes log format 7. */
+    static final String PREVIOUS = "36f2c95";
+
     private FormerBuild() {}
 
     /** Returns the directory of the built tree. */
