@@ -4,8 +4,16 @@
 #   STACKCTL_HOST       a manager, as tcp://HOST[:PORT]
 #   STACKCTL_CA_DIGEST  the output of: stackctl swarm ca --digest
 #   STACKCTL_STACK      the name of the stack
+#
+# An admin lets only a push to main deploy. --workflow names the top-level pipeline file, not this included one:
+#
+#   stackctl swarm trust add shop --provider gitlab --repository-id ID --role deploy --stack shop \
+#     --ref refs/heads/main --event push --workflow .gitlab-ci.yml
+#   stackctl swarm trust add shop-review --provider gitlab --repository-id ID --role view --stack shop \
+#     --event merge_request_event --workflow .gitlab-ci.yml
 
 variables:
+  # With --project in STACKCTL_OPTIONS, an empty value finds the files as Compose does. The client image cannot build images.
   STACKCTL_COMPOSE_FILES: docker-compose.yml
   STACKCTL_RULE: ""
   STACKCTL_OPTIONS: ""
@@ -20,7 +28,7 @@ variables:
     # Outside the project directory, so that the certificate cannot end up in a cache or an artifact.
     - export STACKCTL_CERTIFICATE="$(mktemp -d)/job.pem"
     - stackctl swarm trust login --rule "$STACKCTL_RULE"
-    - stackctl diff -c "$STACKCTL_COMPOSE_FILES" -o markdown $STACKCTL_OPTIONS -- "$STACKCTL_STACK" > stackctl-plan.md
+    - stackctl diff ${STACKCTL_COMPOSE_FILES:+-c "$STACKCTL_COMPOSE_FILES"} -o markdown $STACKCTL_OPTIONS -- "$STACKCTL_STACK" > stackctl-plan.md
 
 stackctl-diff:
   extends: .stackctl
@@ -40,7 +48,7 @@ stackctl-deploy:
   rules:
     - if: $CI_PIPELINE_SOURCE == "push" && $CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH
   script:
-    - stackctl deploy -c "$STACKCTL_COMPOSE_FILES" --report junit=stackctl-deploy.xml --message="$CI_COMMIT_TITLE" $STACKCTL_OPTIONS $STACKCTL_DEPLOY_OPTIONS -- "$STACKCTL_STACK"
+    - stackctl deploy ${STACKCTL_COMPOSE_FILES:+-c "$STACKCTL_COMPOSE_FILES"} --report junit=stackctl-deploy.xml --message="$CI_COMMIT_TITLE" $STACKCTL_OPTIONS $STACKCTL_DEPLOY_OPTIONS -- "$STACKCTL_STACK"
   artifacts:
     when: always
     paths: [stackctl-plan.md]

@@ -1,4 +1,10 @@
 # Shows the plan on each pull request, and deploys when it is merged. The four repository variables are not secrets.
+# An admin lets only this file, on a push to main, deploy:
+#
+#   stackctl swarm trust add shop --provider github --repository-id ID --role deploy --stack shop \
+#     --ref refs/heads/main --event push --workflow .github/workflows/deploy.yml
+#   stackctl swarm trust add shop-review --provider github --repository-id ID --role view --stack shop \
+#     --event pull_request --workflow .github/workflows/deploy.yml
 name: deploy
 
 on:

@@ -12,7 +12,7 @@ inputs:
     description: Name of the stack
     required: true
   compose-files:
-    description: Compose files, separated by commas
+    description: Compose files, separated by commas. With --project in the options, an empty value finds them as Compose does
     default: docker-compose.yml
   command:
     description: diff or deploy. The default is diff for pull requests and merge queues, and deploy for other events

@@ -35,10 +35,14 @@ fi
 
 stackctl swarm trust login --rule "$INPUT_RULE" || failed Login $?
 
+# Without files, --project finds compose.yaml and its override file.
+set --
+[ -z "$INPUT_COMPOSE_FILES" ] || set -- -c "$INPUT_COMPOSE_FILES"
+
 # shellcheck disable=SC2086 # A list of options.
-stackctl diff -c "$INPUT_COMPOSE_FILES" -o markdown $INPUT_OPTIONS -- "$INPUT_STACK" >>"$GITHUB_STEP_SUMMARY" || failed Plan $?
+stackctl diff "$@" -o markdown $INPUT_OPTIONS -- "$INPUT_STACK" >>"$GITHUB_STEP_SUMMARY" || failed Plan $?
 [ "$command" = deploy ] || exit 0
 
 # shellcheck disable=SC2086 # Lists of options.
-stackctl deploy -c "$INPUT_COMPOSE_FILES" $INPUT_OPTIONS $INPUT_DEPLOY_OPTIONS -- "$INPUT_STACK" || failed Deploy $?
+stackctl deploy "$@" $INPUT_OPTIONS $INPUT_DEPLOY_OPTIONS -- "$INPUT_STACK" || failed Deploy $?
 summary '**Deployed.**'

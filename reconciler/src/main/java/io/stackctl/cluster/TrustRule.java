@@ -1,6 +1,7 @@
 package io.stackctl.cluster;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -13,6 +14,8 @@ import java.util.regex.Pattern;
  * @param ref the job's full Git ref, or a prefix followed by {@code *}; empty for any
  * @param environment the job's deployment environment; empty for any
  * @param life the validity period of each certificate
+ * @param events the events that may have triggered the job; empty for any
+ * @param workflow the path of the job's workflow or pipeline file in the repository; empty for any
  */
 public record TrustRule(
         String name,
@@ -22,13 +25,36 @@ public record TrustRule(
         Optional<String> ref,
         Optional<String> environment,
         Grant grant,
-        Duration life) {
+        Duration life,
+        List<String> events,
+        Optional<String> workflow) {
+    /** The first log format that stores events and workflows. */
+    public static final int TRIGGER_FORMAT = 8;
+
     public static final Duration LIFE = Duration.ofHours(1);
     private static final Duration LIFE_LEAST = Duration.ofMinutes(5);
     private static final Duration LIFE_MOST = Duration.ofHours(12);
     private static final int TEXT_LENGTH = 255;
+    private static final int EVENTS = 20;
     /** Leaves room for a run ID in the name of a certificate. */
     private static final String NAME = "[a-zA-Z0-9][a-zA-Z0-9_.-]{0,39}";
+
+    public TrustRule {
+        events = List.copyOf(events);
+    }
+
+    /** Creates a rule for any event and workflow. */
+    public TrustRule(
+            String name,
+            Provider provider,
+            String issuer,
+            long repositoryId,
+            Optional<String> ref,
+            Optional<String> environment,
+            Grant grant,
+            Duration life) {
+        this(name, provider, issuer, repositoryId, ref, environment, grant, life, List.of(), Optional.empty());
+    }
 
     /** A CI system. It determines which claims identify a job. */
     public enum Provider {
@@ -44,6 +70,14 @@ public record TrustRule(
         /** The issuer of the provider's hosted service. */
         public String issuer() {
             return issuer;
+        }
+
+        /** The file that runs the jobs of the provider's template. */
+        public String exampleWorkflow() {
+            return switch (this) {
+                case GITHUB -> ".github/workflows/deploy.yml";
+                case GITLAB -> ".gitlab-ci.yml";
+            };
         }
 
         public String text() {
@@ -71,6 +105,11 @@ public record TrustRule(
                         ? actual.startsWith(pattern.substring(0, pattern.length() - 1))
                         : actual.equals(pattern))
                 .orElse(true);
+    }
+
+    /** Whether the rule has a condition that formats before {@link #TRIGGER_FORMAT} cannot store. */
+    public boolean restrictsTrigger() {
+        return !events.isEmpty() || workflow.isPresent();
     }
 
     /** Explains why the rule is invalid. */
@@ -105,6 +144,19 @@ public record TrustRule(
             return Optional.of("invalid --valid: expected between " + LIFE_LEAST.toMinutes() + " minutes and "
                     + LIFE_MOST.toHours() + " hours");
         }
-        return grant.problem();
+        return triggerProblem().or(grant::problem);
+    }
+
+    private Optional<String> triggerProblem() {
+        if (events.size() > EVENTS || events.stream().anyMatch(event -> !event.matches("[a-z_]{1,64}"))) {
+            return Optional.of("invalid --event: expected up to " + EVENTS + " names of events, such as push");
+        }
+        var pattern = switch (provider) {
+            case GITHUB -> "\\.github/workflows/[^/@*\\p{Cc}]+\\.ya?ml";
+            case GITLAB -> "(?!\\.{0,2}/)[^@*\\p{Cc}]+";
+        };
+        return workflow.filter(path -> path.length() > TEXT_LENGTH || !path.matches(pattern))
+                .map(_ -> "invalid --workflow: expected the file's path in the repository, without a ref, such as "
+                        + provider.exampleWorkflow());
     }
 }

@@ -67,6 +67,12 @@ public record Capacity(int possible, List<NodeReason> reasons) {
         return new Capacity(nodes.size() - reasons.size(), reasons);
     }
 
+    /** Why nodes cannot take another task of the spec in their current state and with their current load. */
+    public static List<NodeReason> rejections(ClusterState state, SpecKey spec) {
+        var loads = NodeLoads.of(state, state.at());
+        return reasons(loads.demand(spec), loads.candidates(spec));
+    }
+
     private static List<NodeReason> reasons(Demand demand, List<NodeCandidate> candidates) {
         return candidates.stream()
                 .flatMap(candidate -> Filters.refusing(demand, candidate).stream()

@@ -34,7 +34,9 @@ class AuditLogTest {
             job.put("STACKCTL_CERTIFICATE", root.resolve("job.pem").toString());
             var plain = manager.write("plain.yml", "services: {web: {image: 'app:1'}}")
                     .toString();
-            var privileged = manager.write("privileged.yml", "services: {web: {image: 'app:1', privileged: true}}")
+            var privileged = manager.write(
+                            "privileged.yml",
+                            "services: {web: {image: 'app:1', privileged: true, volumes: ['/srv/hunter2:/data']}}")
                     .toString();
 
             assertThat(CliRun.with(job, "swarm", "trust", "login").all()).startsWith("exit code 0");
@@ -50,9 +52,28 @@ class AuditLogTest {
                     .containsPattern("oidc:hub\\+1001 changed the cluster")
                     .containsPattern("hub\\+1001 changed the cluster at revision \\d+: deploy shop")
                     .containsPattern("hub\\+1001 was refused: .*bank")
-                    .containsPattern("hub\\+1001 was refused: deploy shop: .*does not permit")
-                    .containsPattern("hub\\+1001 was refused: plan shop: .*does not permit")
-                    .doesNotContain("eyJ");
+                    .containsPattern(
+                            "hub\\+1001 was refused: deploy shop: .*does not permit.*services.shop_web.privileged")
+                    .containsPattern(
+                            "hub\\+1001 was refused: plan shop: .*does not permit.*shop_web.volumes \\(bind\\)")
+                    .doesNotContain("eyJ", "hunter2");
+
+            manager.ask("doctor");
+            assertThat(manager.daemonLog())
+                    .content()
+                    .contains("called NodeProbes/ProbeHosts")
+                    .doesNotContain("Diagnose");
+
+            int known = Files.readString(manager.daemonLog()).length();
+            CliRun.with(job, "doctor");
+            assertThat(CliRun.with(job, "swarm", "trust", "ls").code()).isOne();
+            assertThat(Files.readString(manager.daemonLog())
+                            .substring(known)
+                            .lines()
+                            .filter(line -> line.contains("AuditLog")))
+                    .singleElement()
+                    .asString()
+                    .contains("was refused: TrustRules/ListTrustRules");
         }
     }
 

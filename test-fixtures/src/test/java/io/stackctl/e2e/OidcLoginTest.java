@@ -3,6 +3,8 @@ package io.stackctl.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cli.CliRun;
+import io.stackctl.fixtures.LoopbackProxy;
+import io.stackctl.fixtures.PrivateCertificate;
 import io.stackctl.fixtures.node.LoopbackIssuer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -124,6 +126,92 @@ class OidcLoginTest {
     }
 
     @Test
+    void aRuleWithoutEventAndWorkflowIsReportedAndOneWithThemIsEnforced() throws Exception {
+        try (var issuer = new LoopbackIssuer();
+                var manager = new LocalDaemon(root, "m1")) {
+            manager.init();
+            var add = "swarm trust add --provider github --issuer " + issuer.url()
+                    + " --repository-id 42 --ref refs/heads/main --stack shop ";
+            assertThat(manager.ask((add + "loose --role deploy").split(" ", -1)).all())
+                    .contains("exit code 0", "Warning: without --event", "Warning: without --workflow");
+            assertThat(manager.ask((add + "review --role view").split(" ", -1)).all())
+                    .startsWith("exit code 0")
+                    .doesNotContain("Warning");
+            var strict = add + "--role deploy --workflow .github/workflows/deploy.yml --event push,schedule ";
+            assertThat(manager.ask((strict + "strict").split(" ", -1)).all())
+                    .startsWith("exit code 0")
+                    .doesNotContain("Warning");
+            assertThat(manager.ask((strict + "bot --event issue_comment").split(" ", -1))
+                            .err())
+                    .contains("outsiders can trigger issue_comment");
+            assertThat(manager.ask("doctor").out())
+                    .containsPattern("warn +trust rule loose +without --event")
+                    .contains("trust rule bot")
+                    .doesNotContain("rule strict", "rule review");
+
+            manager.good("swarm", "trust", "rm", "loose", "review", "bot");
+            assertThat(manager.good("swarm", "trust", "ls", "--format", "{{.Events}} {{.Workflow}}"))
+                    .isEqualTo("push,schedule .github/workflows/deploy.yml");
+            assertRefused(manager, issuer.githubRunner(Map.of("event_name", "workflow_run")), "event workflow_run");
+            assertRefused(
+                    manager,
+                    issuer.githubRunner(Map.of("workflow_ref", "acme/shop/.github/workflows/bot.yml@refs/heads/main")),
+                    "bot.yml");
+            var job = job(manager, issuer.githubRunner(Map.of()));
+            assertThat(login(job).err()).contains("Logged in as strict+1001");
+
+            assertThat(CliRun.with(job, "doctor").all())
+                    .contains("not checked: this certificate has role deploy")
+                    .doesNotContain("cluster recover", "upgrade the managers");
+            manager.good("swarm", "trust", "rm", "strict");
+            assertThat(CliRun.with(job, "doctor").all())
+                    .contains("exit code 1", "not an outage")
+                    .doesNotContain("cluster recover");
+        }
+    }
+
+    @Test
+    @Tag("e2e")
+    void theCliAndTheDaemonReachAPrivateIssuerThroughTheirProxiesDespiteFailures() throws Exception {
+        var certificate = PrivateCertificate.in(root);
+        try (var issuer = LoopbackIssuer.secure(certificate.server());
+                var ofJob = new LoopbackProxy("");
+                var ofManager = new LoopbackProxy("stackd:password");
+                var manager = Installation.founded(
+                        root,
+                        "unix://" + root.resolve("no-engine.sock"),
+                        Map.of(
+                                "https_proxy",
+                                "http://stackd:password@" + ofManager.address(),
+                                "no_proxy",
+                                "other.test",
+                                "SSL_CERT_FILE",
+                                certificate.pem().toString()))) {
+            var rule = "swarm trust add hub --provider github --repository-id 42 --role view --issuer " + issuer.url();
+            assertThat(manager.ask(rule.split(" ", -1)).all()).startsWith("exit code 0");
+            var job = new HashMap<>(issuer.githubRunner(Map.of()));
+            job.putAll(Map.of(
+                    "STACKCTL_CONFIG",
+                    root.resolve("config").toString(),
+                    "STACKCTL_HOST",
+                    "tcp://" + manager.address(),
+                    "STACKCTL_CA_DIGEST",
+                    manager.ask("swarm", "ca", "--digest").output().strip(),
+                    "STACKCTL_CERTIFICATE",
+                    root.resolve("job.pem").toString(),
+                    "HTTPS_PROXY",
+                    ofJob.address(),
+                    "SSL_CERT_FILE",
+                    certificate.pem().toString()));
+            issuer.failOnce("/token", "/keys");
+
+            assertThat(CliRun.with(job, "swarm", "trust", "login").all()).contains("Logged in as hub");
+            assertThat(ofJob.tunnels()).hasSize(2);
+            assertThat(ofManager.tunnels()).hasSize(3);
+        }
+    }
+
+    @Test
     void anInvalidRuleIsRefusedBeforeConnecting() {
         var valid = "--provider github --repository-id 42 --role deploy --stack shop";
         Map.of(
@@ -135,6 +223,10 @@ class OidcLoginTest {
                         "refs/heads/main",
                         valid + " --issuer http://gitlab.example",
                         "https://",
+                        valid + " --event Push",
+                        "invalid --event",
+                        valid + " --workflow deploy.yml",
+                        ".github/workflows/deploy.yml",
                         valid + " --valid 24h",
                         "12 hours",
                         valid + " --allow root",

@@ -37,7 +37,9 @@ class PipelineTemplatesTest {
         var rule = "swarm trust add --provider " + provider + " --issuer " + issuer.url()
                 + " --repository-id 42 --stack shop ";
         manager.good((rule + "review --role view").split(" ", -1));
-        manager.good((rule + "main --role deploy --ref refs/heads/main").split(" ", -1));
+        manager.good((rule + "main --role deploy --ref refs/heads/main --event push --workflow "
+                        + (provider.equals("github") ? ".github/workflows/deploy.yml" : ".gitlab-ci.yml"))
+                .split(" ", -1));
         digest = manager.good("swarm", "ca", "--digest");
         Files.writeString(root.resolve("docker-compose.yml"), COMPOSE);
     }
@@ -161,6 +163,23 @@ class PipelineTemplatesTest {
             }
             assertThat(root.resolve("stackctl-deploy.xml")).content().contains("failures=\"0\"");
             assertThat(manager.good("history", "shop")).contains("main+302", "--fix \"it\" $(now)");
+
+            variables.putAll(Map.of(
+                    "STACKCTL_COMPOSE_FILES",
+                    "",
+                    "STACKCTL_OPTIONS",
+                    OFFLINE + " --project",
+                    "STACKCTL_ID_TOKEN",
+                    issuer.sign(issuer.gitlab(audience))));
+            Files.writeString(root.resolve("docker-compose.override.yml"), "services: {extra: {image: 'nginx:1'}}");
+            assertExit(
+                    0,
+                    variables,
+                    template.at("/.stackctl/before_script")
+                            .valueStream()
+                            .map(JsonNode::asString)
+                            .collect(Collectors.joining("\n")));
+            assertThat(root.resolve("stackctl-plan.md")).content().contains("extra");
         }
     }
 }

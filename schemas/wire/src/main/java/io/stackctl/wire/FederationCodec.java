@@ -48,7 +48,9 @@ public final class FederationCodec {
                 .setIssuer(rule.issuer())
                 .setRepositoryId(rule.repositoryId())
                 .setGrant(TrustCodec.toMessage(rule.grant()))
-                .setLife(Scalars.toMessage(rule.life()));
+                .setLife(Scalars.toMessage(rule.life()))
+                .addAllEvents(rule.events());
+        rule.workflow().ifPresent(message::setWorkflow);
         rule.ref().ifPresent(message::setRef);
         rule.environment().ifPresent(message::setEnvironment);
         return message.build();
@@ -69,6 +71,8 @@ public final class FederationCodec {
                 Decoding.when(message.hasRef(), message.getRef()),
                 Decoding.when(message.hasEnvironment(), message.getEnvironment()),
                 TrustCodec.grant(message.getGrant()),
-                Scalars.fromMessage(message.getLife()));
+                Scalars.fromMessage(message.getLife()),
+                message.getEventsList(),
+                Decoding.when(message.hasWorkflow(), message.getWorkflow()));
     }
 }

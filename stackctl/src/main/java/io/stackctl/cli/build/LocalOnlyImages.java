@@ -5,6 +5,7 @@ import io.stackctl.cli.client.ClusterException;
 import io.stackctl.cli.client.Requests;
 import io.stackctl.cli.client.ServiceState;
 import io.stackctl.cli.image.LocalEngine;
+import io.stackctl.policy.Permission;
 import io.stackctl.spec.ContainerSpec;
 import io.stackctl.spec.ServiceSpec;
 import java.io.IOException;
@@ -62,7 +63,13 @@ final class LocalOnlyImages {
         List<String> unchecked;
         try {
             unchecked = client.plan(request.asProbe()).unchecked();
-        } catch (ClusterException _) {
+        } catch (ClusterException failure) {
+            // No upload can change this refusal, and repeating the request would add a second entry to the audit log.
+            if (!failure.violations().isEmpty()
+                    && failure.violations().stream()
+                            .noneMatch(violation -> violation.needs().kind() == Permission.Kind.IMAGE)) {
+                throw failure;
+            }
             // The command's own request reports the refusal, if it still applies by then.
             return List.of();
         }

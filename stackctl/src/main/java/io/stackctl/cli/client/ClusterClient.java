@@ -3,8 +3,12 @@ package io.stackctl.cli.client;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
 import io.grpc.ManagedChannel;
+import io.stackctl.cluster.Grant;
+import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Service;
+import io.stackctl.schedule.Capacity;
 import io.stackctl.wire.LockHolder;
+import io.stackctl.wire.TrustCodec;
 import io.stackctl.wire.proto.ControlGrpc;
 import io.stackctl.wire.proto.DaemonGrpc;
 import io.stackctl.wire.proto.DaemonStatusRequest;
@@ -274,6 +278,17 @@ public final class ClusterClient implements AutoCloseable {
         return Calls.retried(() -> ResponseMessages.tasks(control(Limits.CALL).listTasks(request)));
     }
 
+    /** Returns why nodes cannot take another task of the service. An older manager returns no reasons. */
+    public List<Capacity.NodeReason> rejections(String service) throws ClusterException, InterruptedException {
+        var request = ListTasksRequest.newBuilder()
+                .addServices(service)
+                .setExplainPlacement(true)
+                .build();
+        return Calls.retried(() -> control(Limits.CALL).listTasks(request).getRejectionsList().stream()
+                .map(rejection -> new Capacity.NodeReason(new NodeId(rejection.getNodeId()), rejection.getReason()))
+                .toList());
+    }
+
     /** Lists the tasks on the nodes with the given IDs. */
     public Responses.Tasks tasksOn(List<String> nodes) throws ClusterException, InterruptedException {
         var request = ListTasksRequest.newBuilder().addAllNodes(nodes).build();
@@ -288,7 +303,8 @@ public final class ClusterClient implements AutoCloseable {
                     reply.getSelf(),
                     reply.getLeader(),
                     List.copyOf(reply.getSilentList()),
-                    List.copyOf(reply.getNeedingRotationList()));
+                    List.copyOf(reply.getNeedingRotationList()),
+                    reply.hasCallerGrant() ? TrustCodec.grant(reply.getCallerGrant()) : Grant.ADMIN);
         });
     }
 

@@ -11,7 +11,7 @@ public final class ClusterException extends Exception {
 
     /** The kinds of failure that callers distinguish. */
     public enum Reason {
-        /** Nothing listens at the address, or access is denied. */
+        /** Nothing listens at the address. */
         NO_DAEMON,
         /** The remote host is unreachable or runs no daemon. */
         UNREACHABLE,

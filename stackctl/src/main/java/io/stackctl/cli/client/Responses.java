@@ -1,6 +1,7 @@
 package io.stackctl.cli.client;
 
 import io.stackctl.cluster.Bytes;
+import io.stackctl.cluster.Grant;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.SpecKey;
@@ -84,10 +85,19 @@ public final class Responses {
 
     /**
      * A list of nodes. {@code leader} is empty if there is no leader; {@code silent} lists the managers that do not
-     * respond to the leader.
+     * respond to the leader. {@code grant} is what the caller may do; older managers report every caller as an admin.
      */
     public record Nodes(
-            List<Node> nodes, String self, String leader, List<String> silent, List<String> needingRotation) {
+            List<Node> nodes,
+            String self,
+            String leader,
+            List<String> silent,
+            List<String> needingRotation,
+            Grant grant) {
+        public Nodes(List<Node> nodes, String self, String leader, List<String> silent, List<String> needingRotation) {
+            this(nodes, self, leader, silent, needingRotation, Grant.ADMIN);
+        }
+
         public boolean isReachable(Node manager) {
             return !silent.contains(manager.id().value());
         }

@@ -22,11 +22,14 @@ public final class TrustRuleClient {
 
     /** Returns the digest of the root certificate. */
     public String add(TrustRule rule) throws ClusterException, InterruptedException {
-        var request = AddTrustRuleRequest.newBuilder()
-                .setRequestId(UUID.randomUUID().toString())
-                .setRule(FederationCodec.toMessage(rule))
-                .build();
-        return Calls.retried(() -> stub().addTrustRule(request).getRootDigest());
+        var request =
+                AddTrustRuleRequest.newBuilder().setRequestId(UUID.randomUUID().toString());
+        if (rule.restrictsTrigger()) {
+            request.setRuleWithEventOrWorkflow(FederationCodec.toMessage(rule));
+        } else {
+            request.setRule(FederationCodec.toMessage(rule));
+        }
+        return Calls.retried(() -> stub().addTrustRule(request.build()).getRootDigest());
     }
 
     public List<TrustRule> list() throws ClusterException, InterruptedException {

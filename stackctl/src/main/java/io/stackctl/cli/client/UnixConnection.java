@@ -10,6 +10,8 @@ import io.stackctl.wire.ReaderFormat;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.AccessMode;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Locale;
@@ -40,17 +42,29 @@ final class UnixConnection {
         try (var channel = SocketChannel.open(UnixDomainSocketAddress.of(host.socket()))) {
             channel.finishConnect();
         } catch (IOException failure) {
-            throw new ClusterException(ClusterException.Reason.NO_DAEMON, explain(host, failure));
+            throw new ClusterException(
+                    forbidden(host) ? ClusterException.Reason.REFUSED : ClusterException.Reason.NO_DAEMON,
+                    explain(host, failure));
+        }
+    }
+
+    /** In a directory that the user may not enter, a socket seems not to exist although its daemon is running. */
+    private static boolean forbidden(HostAddress.Unix host) {
+        try {
+            host.socket().getFileSystem().provider().checkAccess(host.socket(), AccessMode.READ, AccessMode.WRITE);
+            return false;
+        } catch (IOException failure) {
+            return failure instanceof AccessDeniedException;
         }
     }
 
     private static String explain(HostAddress.Unix host, IOException failure) {
         String text = "cannot connect to the stackctl daemon at " + host + ": ";
+        if (forbidden(host)) {
+            return text + "permission denied. Run the command as root or as a member of the docker group";
+        }
         if (!Files.exists(host.socket())) {
             return text + "no daemon is running. " + DaemonHint.ofThisMachine().text();
-        }
-        if (!Files.isReadable(host.socket()) || !Files.isWritable(host.socket())) {
-            return text + "permission denied. Run the command as root or as a member of the docker group";
         }
         String reason = String.valueOf(failure.getMessage());
         return text

@@ -10,9 +10,11 @@ import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.stackctl.wire.ReaderFormat;
 import io.stackctl.wire.proto.ControlGrpc;
 import io.stackctl.wire.proto.DiagnoseReply;
 import io.stackctl.wire.proto.DiagnoseRequest;
+import io.stackctl.wire.proto.ListNodesRequest;
 import io.stackctl.wire.proto.OtherManagerMessage;
 import java.util.List;
 import java.util.Optional;
@@ -113,12 +115,31 @@ final class WaitNotice implements ClientInterceptor {
      */
     private Optional<String> trouble() {
         try {
-            return trouble(ControlGrpc.newBlockingStub(plain)
-                    .withDeadlineAfter(Limits.CALL.toMillis(), TimeUnit.MILLISECONDS)
-                    .diagnose(DiagnoseRequest.newBuilder().setDepth(1).build()));
+            return mayDiagnose()
+                    ? trouble(control()
+                            .diagnose(DiagnoseRequest.newBuilder().setDepth(1).build()))
+                    : Optional.empty();
         } catch (StatusRuntimeException silent) {
             return Optional.empty();
         }
+    }
+
+    /** Only an admin may. The audit log would record a refusal, although the user attempted nothing. */
+    private boolean mayDiagnose() {
+        try {
+            return !control()
+                    .withInterceptors(new StaleReads(_ -> {}), ReaderFormat.told())
+                    .listNodes(
+                            ListNodesRequest.newBuilder().setManagersOnly(true).build())
+                    .hasCallerGrant();
+        } catch (StatusRuntimeException failure) {
+            // A manager that started without a quorum may have no state to list, but can still be diagnosed.
+            return failure.getStatus().getCode() != Status.Code.PERMISSION_DENIED;
+        }
+    }
+
+    private ControlGrpc.ControlBlockingStub control() {
+        return ControlGrpc.newBlockingStub(plain).withDeadlineAfter(Limits.CALL.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     static Optional<String> trouble(DiagnoseReply reply) {

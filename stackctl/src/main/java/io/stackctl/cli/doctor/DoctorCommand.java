@@ -37,6 +37,9 @@ import picocli.CommandLine.Mixin;
                     + "nothing. Run it as root on each node. On a terminal, it shows the problems and summarizes the other checks; in a pipe or with -o table, it prints a row for every check."
         })
 public final class DoctorCommand implements Callable<Integer> {
+    private static final String ACCESS_REMEDY =
+            "the request was refused, which is not an outage; use a valid admin certificate, or run stackctl doctor as root on a manager";
+
     private final CommandContext context;
 
     @Mixin
@@ -52,8 +55,8 @@ public final class DoctorCommand implements Callable<Integer> {
         var found = new ArrayList<Finding>();
         try (var client = context.connect()) {
             found.addAll(look(client));
-        } catch (ClusterException unreachable) {
-            found.add(Finding.fail("daemon", String.valueOf(unreachable.getMessage()), remedy(unreachable)));
+        } catch (ClusterException failure) {
+            found.add(Finding.fail("daemon", String.valueOf(failure.getMessage()), remedy(failure)));
         }
         if (context.terminal().outIsTerminal() && !format.specified()) {
             FindingSummary.lines(found, TerminalWidth.ofOutput(context)).forEach(context::printLine);
@@ -64,13 +67,31 @@ public final class DoctorCommand implements Callable<Integer> {
         return (failed ? ExitCode.ERROR : ExitCode.SUCCESS).number();
     }
 
-    private String remedy(ClusterException unreachable) throws CommandException {
-        if (!(context.host() instanceof HostAddress.Unix)) {
-            return "run stackctl doctor on that host";
+    private String remedy(ClusterException failure) throws CommandException {
+        boolean local = context.host() instanceof HostAddress.Unix;
+        if (refused(failure)) {
+            return local ? "run stackctl doctor as root" : ACCESS_REMEDY;
         }
-        return String.valueOf(unreachable.getMessage()).contains("permission denied")
-                ? "run stackctl doctor as root"
-                : "start the daemon: " + DaemonHint.ofThisMachine().command();
+        return local ? "start the daemon: " + DaemonHint.ofThisMachine().command() : "run stackctl doctor on that host";
+    }
+
+    private static boolean refused(ClusterException failure) {
+        return failure.reason() == ClusterException.Reason.REFUSED;
+    }
+
+    /** Only a missing response suggests an outage. Recovering a cluster that responds would remove its healthy managers. */
+    static Finding ofFailure(ClusterException failure) {
+        var message = String.valueOf(failure.getMessage());
+        return switch (failure.reason()) {
+            case TRY_AGAIN, TIMEOUT ->
+                Finding.fail(
+                        "managers",
+                        message,
+                        "restart the managers that are down; if they are permanently lost, see stackctl cluster recover --help");
+            case REFUSED -> Finding.fail("access", message, ACCESS_REMEDY);
+            case NO_DAEMON, UNREACHABLE, NO_CLUSTER, NOT_FOUND, CANNOT_BE_PLACED, LOCKED, STALE_PLAN, OTHER ->
+                Finding.fail("managers", message, "check the daemon's version and log, and run stackctl doctor again");
+        };
     }
 
     private List<Finding> look(ClusterClient client) throws CommandException, ClusterException, InterruptedException {
@@ -137,11 +158,16 @@ public final class DoctorCommand implements Callable<Integer> {
         try {
             var nodes = client.nodes();
             var found = new ArrayList<>(new ClusterChecks(nodes).run(ClusterChecks.Reach::byTcp));
-            found.addAll(ways(client, nodes));
+            boolean admin = nodes.grant().isAdmin();
+            if (admin) {
+                found.addAll(adminOnly("packets between containers", () -> ways(client, nodes)));
+            }
             found.addAll(FilterChecks.of(nodes.nodes()));
             var networks = client.networks().list();
             found.addAll(OverlapChecks.of(nodes.nodes(), networks));
-            found.addAll(hosts(client, nodes, networks));
+            if (admin) {
+                found.addAll(adminOnly(HostChecks.CHECK, () -> hosts(client, nodes, networks)));
+            }
             found.addAll(AddressChecks.of(networks));
             status.swarm()
                     .ifPresent(swarm -> found.addAll(
@@ -154,27 +180,69 @@ public final class DoctorCommand implements Callable<Integer> {
                     TaskRows.filters(List.of()),
                     new TaskRows.Options(
                             false, false, true, false, context.clock().instant()))));
-            var before = client.swarm().diagnose();
-            TimeUnit.NANOSECONDS.sleep(Limits.DIAGNOSIS_LOOK.toNanos());
-            found.addAll(new ManagerChecks(nodes, before, client.swarm().diagnose()).run());
+            if (admin) {
+                found.addAll(adminOnly("managers", () -> managers(client, nodes)));
+                found.addAll(adminOnly("trust rules", () -> trustRules(client)));
+            } else {
+                found.add(Finding.warn(
+                        "access",
+                        "managers, connectivity, hosts and trust rules were not checked: this certificate has "
+                                + nodes.grant().text(),
+                        "run stackctl doctor as an admin"));
+            }
             return found;
         } catch (ClusterException failure) {
-            return List.of(
-                    Finding.fail(
-                            "managers",
-                            String.valueOf(failure.getMessage()),
-                            "restart the managers that are down; if they are permanently lost, see stackctl cluster recover --help"));
+            return List.of(ofFailure(failure));
+        }
+    }
+
+    private interface Check {
+        List<Finding> run() throws ClusterException, InterruptedException;
+    }
+
+    /** Older managers do not report the caller's role, so these checks can be refused although they were attempted. */
+    private static List<Finding> adminOnly(String name, Check check) throws ClusterException, InterruptedException {
+        try {
+            return check.run();
+        } catch (ClusterException failure) {
+            if (!refused(failure)) {
+                throw failure;
+            }
+            return List.of(Finding.warn(name, "not checked: " + failure.getMessage(), ACCESS_REMEDY));
+        }
+    }
+
+    private static List<Finding> managers(ClusterClient client, Responses.Nodes nodes)
+            throws ClusterException, InterruptedException {
+        var before = client.swarm().diagnose();
+        TimeUnit.NANOSECONDS.sleep(Limits.DIAGNOSIS_LOOK.toNanos());
+        return new ManagerChecks(nodes, before, client.swarm().diagnose()).run();
+    }
+
+    private static List<Finding> trustRules(ClusterClient client) throws ClusterException, InterruptedException {
+        try {
+            return TrustRuleChecks.of(client.trustRules().list());
+        } catch (ClusterException failure) {
+            // A manager that predates trust rules lacks the call, and has no rules.
+            if (failure.reason() != ClusterException.Reason.NO_CLUSTER) {
+                throw failure;
+            }
+            return List.of();
         }
     }
 
     /** Runs the connectivity check, which older managers do not support. */
-    private static List<Finding> ways(ClusterClient client, Responses.Nodes nodes) throws InterruptedException {
+    private static List<Finding> ways(ClusterClient client, Responses.Nodes nodes)
+            throws ClusterException, InterruptedException {
         if (nodes.nodes().size() < 2) {
             return List.of();
         }
         try {
             return new ConnectivityChecks(nodes.nodes(), client.swarm().probe()).run();
         } catch (ClusterException failure) {
+            if (refused(failure)) {
+                throw failure;
+            }
             return List.of(Finding.warn(
                     "packets between containers",
                     "the managers could not run the connectivity check: " + failure.getMessage(),
@@ -183,7 +251,7 @@ public final class DoctorCommand implements Callable<Integer> {
     }
 
     private static List<Finding> hosts(ClusterClient client, Responses.Nodes nodes, List<NetworkState> networks)
-            throws InterruptedException {
+            throws ClusterException, InterruptedException {
         try {
             var probed = client.swarm().probeHosts();
             var found =
@@ -191,6 +259,9 @@ public final class DoctorCommand implements Callable<Integer> {
             probed.dataPathRange().ifPresent(range -> found.add(OverlapChecks.ofRange(range, nodes.nodes(), networks)));
             return found;
         } catch (ClusterException failure) {
+            if (refused(failure)) {
+                throw failure;
+            }
             return List.of(Finding.warn(
                     HostChecks.CHECK,
                     "the managers could not query the nodes: " + failure.getMessage(),

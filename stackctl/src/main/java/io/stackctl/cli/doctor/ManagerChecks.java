@@ -76,7 +76,11 @@ public final class ManagerChecks {
                 found.add(Finding.fail(
                         "way " + name(from.node()) + " to " + name(other.node()),
                         other.problem(),
-                        "start the daemon on " + name(other.node()) + ", or open its port to " + name(from.node())));
+                        other.problem().startsWith("Permission denied")
+                                ? name(other.node()) + " is running, but does not accept " + name(from.node())
+                                        + " as a manager; compare stackctl node ls on both"
+                                : "start the daemon on " + name(other.node()) + ", or open its port to "
+                                        + name(from.node())));
             }
         }
     }

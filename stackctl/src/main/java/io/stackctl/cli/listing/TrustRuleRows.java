@@ -9,7 +9,7 @@ import java.util.List;
 /** Rows of {@code stackctl swarm trust ls}. */
 public final class TrustRuleRows {
     public static final Layout LAYOUT = Layout.of(
-            "{{.Name}}\t{{.Provider}}\t{{.RepositoryID}}\t{{.Ref}}\t{{.Environment}}\t{{.Role}}\t{{.Stacks}}",
+            "{{.Name}}\t{{.Provider}}\t{{.RepositoryID}}\t{{.Ref}}\t{{.Environment}}\t{{.Role}}\t{{.Stacks}}\t{{.Events}}\t{{.Workflow}}",
             "{{.Name}}",
             "name: {{.Name}}\nissuer: {{.Issuer}}\nrepository_id: {{.RepositoryID}}\nrole: {{.Role}}",
             "Name",
@@ -24,6 +24,10 @@ public final class TrustRuleRows {
             "REF",
             "Environment",
             "ENVIRONMENT",
+            "Events",
+            "EVENTS",
+            "Workflow",
+            "WORKFLOW",
             "Role",
             "ROLE",
             "Stacks",
@@ -45,6 +49,8 @@ public final class TrustRuleRows {
                         .put("RepositoryID", Long.toString(rule.repositoryId()))
                         .put("Ref", rule.ref().orElse(""))
                         .put("Environment", rule.environment().orElse(""))
+                        .put("Events", String.join(",", rule.events()))
+                        .put("Workflow", rule.workflow().orElse(""))
                         .put("Role", rule.grant().role().text())
                         .put("Stacks", String.join(",", rule.grant().stacks()))
                         .put("Allowed", String.join(",", rule.grant().allowances()))

@@ -3,9 +3,11 @@ package io.stackctl.cli.swarm;
 import io.stackctl.cli.command.CommandContext;
 import io.stackctl.cli.command.CommandException;
 import io.stackctl.cli.command.ExitCode;
-import io.stackctl.cluster.Grant;
+import io.stackctl.cli.doctor.TrustRuleChecks;
 import io.stackctl.cluster.TrustRule;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -18,7 +20,7 @@ import picocli.CommandLine.Parameters;
         description = "Accept the OIDC tokens of a repository's CI jobs",
         footerHeading = "%nExamples:%n",
         footer = {
-            "  stackctl swarm trust add shop --provider github --repository-id 123456 --ref refs/heads/main --role deploy --stack shop",
+            "  stackctl swarm trust add shop --provider github --repository-id 123456 --ref refs/heads/main --event push --workflow .github/workflows/deploy.yml --role deploy --stack shop",
             "  stackctl swarm trust add shop-review --provider gitlab --issuer https://gitlab.example.com --repository-id 42 --role view --stack shop",
             "",
             "A matching job gets a certificate with stackctl swarm trust login. Managers must be able to reach the issuer over HTTPS."
@@ -62,6 +64,21 @@ public final class AddTrustRuleCommand implements Callable<Integer> {
     private Optional<String> environment = Optional.empty();
 
     @Option(
+            names = "--event",
+            paramLabel = "EVENT",
+            split = ",",
+            description =
+                    "Accept only jobs that one of these events triggered, e.g. push; on GitLab, the pipeline source")
+    private List<String> events = new ArrayList<>();
+
+    @Option(
+            names = "--workflow",
+            paramLabel = "PATH",
+            description =
+                    "Accept only jobs of this file in the repository, e.g. .github/workflows/deploy.yml or .gitlab-ci.yml")
+    private Optional<String> workflow = Optional.empty();
+
+    @Option(
             names = "--valid",
             paramLabel = "DURATION",
             description = "Validity period of each certificate, from 5m to 12h (default: 1h)")
@@ -79,11 +96,7 @@ public final class AddTrustRuleCommand implements Callable<Integer> {
         var rule = rule();
         try (var client = context.connect()) {
             var digest = client.trustRules().add(rule);
-            if (rule.grant().role() != Grant.Role.VIEW && ref.isEmpty() && environment.isEmpty()) {
-                context.tell(
-                        "Warning: without --ref or --environment, anyone who can push a branch to the repository gets the role "
-                                + rule.grant().role().text() + ".");
-            }
+            TrustRuleChecks.risks(rule).forEach(risk -> context.tell("Warning: " + risk + "."));
             context.tell("Jobs need STACKCTL_HOST=tcp://MANAGER and STACKCTL_CA_DIGEST=" + digest);
         }
         context.printLine(name);
@@ -108,7 +121,9 @@ public final class AddTrustRuleCommand implements Callable<Integer> {
                 ref,
                 environment,
                 grant.grant(),
-                life.orElse(TrustRule.LIFE));
+                life.orElse(TrustRule.LIFE),
+                events.stream().distinct().toList(),
+                workflow);
         var problem = rule.problem();
         if (problem.isPresent()) {
             throw CommandException.error(problem.get());

@@ -9,7 +9,6 @@ import io.grpc.ServerInterceptor;
 import io.grpc.ServerInterceptors;
 import io.grpc.Status;
 import io.stackctl.cluster.ClusterState;
-import io.stackctl.cluster.Grant;
 import io.stackctl.node.trust.AuditLog;
 import io.stackctl.node.trust.Principal;
 import java.util.Optional;
@@ -48,7 +47,7 @@ public final class CallAuthorizer implements ServerInterceptor {
             return new ServerCall.Listener<>() {};
         }
         var rule = found.orElseThrow();
-        if (rule.least() == Grant.Role.ADMIN && !principal.name().isEmpty()) {
+        if (CallRules.audited(rule) && !principal.name().isEmpty()) {
             // Some of these calls reveal keys or data without changing the cluster state.
             AuditLog.called(principal.name(), name(call));
         }

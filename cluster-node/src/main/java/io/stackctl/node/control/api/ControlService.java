@@ -272,7 +272,7 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
 
     @Override
     public void listTasks(ListTasksRequest message, StreamObserver<ListTasksReply> observer) {
-        Replies.answer(observer, () -> listings().tasks(message));
+        Replies.answer(observer, () -> listings().tasks(message, publisher.state()));
     }
 
     @Override

@@ -68,7 +68,7 @@ final class DeployReplies {
             AuditLog.refused(
                     Principal.current().name(),
                     "plan " + message.getStack().getName(),
-                    refusal.get().sentence());
+                    refusal.get().auditText());
             throw Replies.refused(refusal.get());
         }
         return message.getTakesWarnings()

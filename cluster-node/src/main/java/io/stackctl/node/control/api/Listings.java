@@ -14,6 +14,8 @@ import io.stackctl.cluster.Workload;
 import io.stackctl.node.control.containment.Quarantines;
 import io.stackctl.node.control.loop.RootRotation;
 import io.stackctl.node.control.request.Lookup;
+import io.stackctl.node.trust.Principal;
+import io.stackctl.schedule.Capacity;
 import io.stackctl.view.StackPhase;
 import io.stackctl.wire.Nanos;
 import io.stackctl.wire.NodeCodec;
@@ -23,6 +25,7 @@ import io.stackctl.wire.ServiceCodec;
 import io.stackctl.wire.SpecCodec;
 import io.stackctl.wire.StackCodec;
 import io.stackctl.wire.TaskCodec;
+import io.stackctl.wire.TrustCodec;
 import io.stackctl.wire.proto.ListNodesReply;
 import io.stackctl.wire.proto.ListServicesReply;
 import io.stackctl.wire.proto.ListServicesRequest;
@@ -30,6 +33,7 @@ import io.stackctl.wire.proto.ListStacksReply;
 import io.stackctl.wire.proto.ListTasksReply;
 import io.stackctl.wire.proto.ListTasksRequest;
 import io.stackctl.wire.proto.NodeMessage;
+import io.stackctl.wire.proto.NodeRejectionMessage;
 import io.stackctl.wire.proto.ServiceStateMessage;
 import io.stackctl.wire.proto.StackStatusMessage;
 import io.stackctl.wire.proto.StackSummaryMessage;
@@ -86,7 +90,8 @@ public final class Listings {
         return reply.addAllNodes(nodes()).build();
     }
 
-    ListTasksReply tasks(ListTasksRequest request) {
+    /** {@code whole} includes the stacks that the caller may not see, because their tasks occupy the nodes too. */
+    ListTasksReply tasks(ListTasksRequest request, ClusterState whole) {
         var reply = ListTasksReply.newBuilder();
         var found = new ArrayList<Service>();
         if (request.getServicesCount() == 0) {
@@ -94,6 +99,14 @@ public final class Listings {
         }
         for (var name : request.getServicesList()) {
             Lookup.service(state, name).ifPresentOrElse(found::add, () -> reply.addNotFound(name));
+        }
+        if (request.getExplainPlacement()
+                && !found.isEmpty()
+                && whole.specs().contains(found.getFirst().spec())) {
+            Capacity.rejections(whole, found.getFirst().spec())
+                    .forEach(rejection -> reply.addRejections(NodeRejectionMessage.newBuilder()
+                            .setNodeId(rejection.node().value())
+                            .setReason(rejection.reason())));
         }
         var nodes = new TreeSet<>(request.getNodesList());
         for (var service : found) {
@@ -110,8 +123,14 @@ public final class Listings {
         return reply.addAllNodes(nodes()).build();
     }
 
+    private static ListNodesReply.Builder nodesReply() {
+        var reply = ListNodesReply.newBuilder();
+        var grant = Principal.current().grant();
+        return grant.isAdmin() ? reply : reply.setCallerGrant(TrustCodec.toMessage(grant));
+    }
+
     ListNodesReply managers() {
-        return ListNodesReply.newBuilder()
+        return nodesReply()
                 .addAllNodes(state.nodes()
                         .values()
                         .filter(node -> node.role() == Node.Role.MANAGER)
@@ -121,7 +140,7 @@ public final class Listings {
     }
 
     ListNodesReply nodes(String self, String leader, List<NodeId> silent) {
-        return ListNodesReply.newBuilder()
+        return nodesReply()
                 .addAllNodes(nodes())
                 .setSelf(self)
                 .setLeader(leader)

@@ -137,7 +137,7 @@ public final class CommandService extends CommandsGrpc.CommandsImplBase {
                 AuditLog.refused(
                         principal.name(),
                         "access task " + task.id(),
-                        refusal.get().sentence());
+                        refusal.get().auditText());
                 throw Replies.refused(refusal.get());
             }
             return task;

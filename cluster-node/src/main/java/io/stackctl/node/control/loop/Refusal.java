@@ -37,6 +37,17 @@ public record Refusal(Kind kind, String sentence, List<String> details, List<Vio
         this(kind, sentence, details, List.of());
     }
 
+    /** The sentence and the refused settings. Their values are omitted, because a compose file can interpolate a secret into any of them. */
+    public String auditText() {
+        var settings = violations.stream()
+                .map(violation -> violation.section() + "." + violation.name()
+                        + (violation.key().isEmpty() ? "" : "." + violation.key()) + " ("
+                        + violation.needs().kind().text() + ")")
+                .distinct()
+                .toList();
+        return settings.isEmpty() ? sentence : sentence + ": " + String.join(", ", settings);
+    }
+
     public static Refusal of(Kind kind, String sentence) {
         return new Refusal(kind, sentence, List.of());
     }

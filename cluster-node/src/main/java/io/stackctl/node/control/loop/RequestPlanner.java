@@ -104,7 +104,7 @@ final class RequestPlanner {
 
     static <T> void refuse(Message.Ask<T> ask, Refusal refusal) {
         if (!ask.principal().name().isEmpty()) {
-            AuditLog.refused(ask.principal().name(), reason(ask), refusal.sentence());
+            AuditLog.refused(ask.principal().name(), reason(ask), refusal.auditText());
         }
         ask.outcome().complete(new Outcome.Refused<>(refusal));
     }

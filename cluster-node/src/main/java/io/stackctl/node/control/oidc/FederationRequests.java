@@ -37,6 +37,11 @@ final class FederationRequests {
                         Refusal.Kind.CONFLICT,
                         "trust rules need a newer version on every manager; upgrade all managers first");
             }
+            if (rule.restrictsTrigger() && state.settings().format() < TrustRule.TRIGGER_FORMAT) {
+                return refused(
+                        Refusal.Kind.CONFLICT,
+                        "--event and --workflow need a newer version on every manager; upgrade all managers first");
+            }
             var trust = state.trust().get();
             var rules = trust.federation().rules();
             if (rules.stream().anyMatch(other -> other.name().equals(rule.name()))) {

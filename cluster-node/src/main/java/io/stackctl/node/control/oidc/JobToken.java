@@ -3,6 +3,7 @@ package io.stackctl.node.control.oidc;
 import com.nimbusds.jwt.JWTClaimsSet;
 import io.stackctl.cluster.Grant;
 import io.stackctl.cluster.TrustRule;
+import java.net.URI;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -15,10 +16,12 @@ import java.util.Optional;
  */
 record JobToken(JWTClaimsSet claims, Instant usableUntil) {
     /** The names of a provider's claims. */
-    private record ClaimNames(String repository, String ref, String event, String run) {}
+    private record ClaimNames(String repository, String ref, String event, String workflow, String run) {}
 
-    private static final ClaimNames GITHUB = new ClaimNames("repository_id", "ref", "event_name", "run_id");
-    private static final ClaimNames GITLAB = new ClaimNames("project_id", "ref_path", "pipeline_source", "job_id");
+    private static final ClaimNames GITHUB =
+            new ClaimNames("repository_id", "ref", "event_name", "workflow_ref", "run_id");
+    private static final ClaimNames GITLAB =
+            new ClaimNames("project_id", "ref_path", "pipeline_source", "ci_config_ref_uri", "job_id");
 
     /** For these events, the ref claim names a branch although the job may run unmerged code, possibly from a fork. */
     private static final List<String> UNMERGED =
@@ -62,15 +65,46 @@ record JobToken(JWTClaimsSet claims, Instant usableUntil) {
     private boolean satisfies(TrustRule rule) {
         var names = names(rule);
         var id = Long.toString(rule.repositoryId());
-        boolean unmerged = claim(names.event).filter(UNMERGED::contains).isPresent();
+
         return rule.issuer().equals(claims.getIssuer())
                 && claim(names.repository).equals(Optional.of(id))
                 // In a GitLab merge request, project_id is the source project, and this claim is the project that runs
                 // the job.
                 && claim("job_project_id").map(id::equals).orElse(true)
                 && rule.acceptsRef(claim(names.ref).orElse(""))
-                && !(unmerged && rule.ref().isPresent() && rule.grant().role() != Grant.Role.VIEW)
+                && acceptsEvent(rule, claim(names.event).orElse(""))
+                && rule.workflow().map(path -> runsWorkflow(rule, path)).orElse(true)
                 && (rule.environment().isEmpty() || rule.environment().equals(claim("environment")));
+    }
+
+    private static boolean acceptsEvent(TrustRule rule, String event) {
+        if (!rule.events().isEmpty()) {
+            return rule.events().contains(event);
+        }
+        return !(UNMERGED.contains(event)
+                && rule.ref().isPresent()
+                && rule.grant().role() != Grant.Role.VIEW);
+    }
+
+    /** The claim is {@code OWNER/NAME/PATH@REF} or {@code HOST/PROJECT//PATH@REF}. A file of another repository never matches. */
+    private boolean runsWorkflow(TrustRule rule, String path) {
+        var actual = claim(names(rule).workflow).orElse("");
+        var file = path + "@refs/";
+        return switch (rule.provider()) {
+            case GITHUB ->
+                claim("repository")
+                        .filter(name -> actual.startsWith(name + "/" + file))
+                        .isPresent();
+            case GITLAB -> {
+                // The issuer includes the relative URL root of a self-managed instance. The claim may lack the port.
+                var location = actual.substring(Math.max(0, actual.indexOf('/')));
+                var root = URI.create(rule.issuer()).getPath();
+                yield claim("project_path")
+                        .map(project -> "/" + project + "//" + file)
+                        .filter(wanted -> location.startsWith(wanted) || location.startsWith(root + wanted))
+                        .isPresent();
+            }
+        };
     }
 
     private static ClaimNames names(TrustRule rule) {
@@ -82,8 +116,13 @@ record JobToken(JWTClaimsSet claims, Instant usableUntil) {
 
     private String description() {
         var names = claim(GITHUB.repository).isPresent() ? GITHUB : GITLAB;
-        return "repository ID %s, ref %s, environment %s, event %s"
-                .formatted(shown(names.repository), shown(names.ref), shown("environment"), shown(names.event));
+        return "repository ID %s, ref %s, environment %s, event %s, workflow %s"
+                .formatted(
+                        shown(names.repository),
+                        shown(names.ref),
+                        shown("environment"),
+                        shown(names.event),
+                        shown(names.workflow));
     }
 
     /** Whoever owns a repository chooses these values, and they reach the manager's log. */

@@ -32,7 +32,8 @@ public final class TrustRuleService extends TrustRulesGrpc.TrustRulesImplBase {
     @Override
     public void addTrustRule(AddTrustRuleRequest request, StreamObserver<AddTrustRuleReply> observer) {
         Replies.answer(observer, () -> {
-            var rule = FederationCodec.rule(request.getRule());
+            var rule = FederationCodec.rule(
+                    request.hasRuleWithEventOrWorkflow() ? request.getRuleWithEventOrWorkflow() : request.getRule());
             var problem =
                     rule.problem().or(() -> Permission.problem(rule.grant().allowances()));
             if (problem.isPresent()) {

@@ -102,4 +102,24 @@ class FederationRequestsTest {
         assertThat(state.trust().orElseThrow().federation().exchanges()).hasSize(1);
         assertThat(ask(slowReplay)).contains("expired");
     }
+
+    @Test
+    void eventsAndWorkflowsAreRefusedUntilEveryManagerEnforcesThem() {
+        var rule = new TrustRule(
+                "strict",
+                RULE.provider(),
+                RULE.issuer(),
+                42,
+                RULE.ref(),
+                RULE.environment(),
+                RULE.grant(),
+                RULE.life(),
+                List.of("push"),
+                Optional.empty());
+        upgradeAndAddRule();
+        assertThat(ask(new FederationRequests.AddRule(ID, rule))).contains("upgrade all managers");
+
+        state = state.with(new Change.PutSettings(state.settings().withFormat(TrustRule.TRIGGER_FORMAT)));
+        assertThat(ask(new FederationRequests.AddRule(ID, rule))).isEmpty();
+    }
 }

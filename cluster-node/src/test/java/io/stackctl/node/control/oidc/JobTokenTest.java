@@ -85,4 +85,62 @@ class JobTokenTest {
                     .hasMessageContaining("no rule accepts this job");
         }
     }
+
+    private static boolean accepts(TrustRule.Provider provider, String claims) {
+        var rule = new TrustRule(
+                "strict",
+                provider,
+                provider.issuer(),
+                42,
+                Optional.empty(),
+                Optional.empty(),
+                Grant.ADMIN,
+                TrustRule.LIFE,
+                List.of("push", "schedule"),
+                Optional.of(provider.exampleWorkflow()));
+        try {
+            return token(provider, claims).rule(List.of(rule), "").equals(rule);
+        } catch (TokenException _) {
+            return false;
+        }
+    }
+
+    @Test
+    void aGithubJobMustHaveAListedEventAndTheRepositorysOwnWorkflow() {
+        var github = TrustRule.Provider.GITHUB;
+        var job = "repository_id=42 repository=acme/shop ";
+        var workflow = "workflow_ref=acme/shop/.github/workflows/deploy.yml@refs/heads/main";
+        assertThat(List.of("push", "schedule", "workflow_run", "issue_comment", "pull_request_target", ""))
+                .filteredOn(event -> accepts(github, job + workflow + " event_name=" + event))
+                .containsExactly("push", "schedule");
+        assertThat(accepts(github, job + workflow)).isFalse();
+        assertThat(List.of(
+                        "job_" + workflow,
+                        workflow.replace("deploy", "bot"),
+                        workflow.replace("acme", "other"),
+                        workflow.replace("@", "@x.yml@"),
+                        workflow.replace(
+                                "deploy.yml@refs/heads/",
+                                "bot.yml@refs/heads/acme/shop/.github/workflows/deploy.yml@refs/")))
+                .noneMatch(other -> accepts(github, job + "event_name=push " + other));
+    }
+
+    @Test
+    void aGitlabJobMustHaveAListedSourceAndTheProjectsOwnPipelineFile() {
+        var gitlab = TrustRule.Provider.GITLAB;
+        var job = "project_id=42 project_path=acme/shop pipeline_source=";
+        var file = " ci_config_ref_uri=gitlab.com/acme/shop//.gitlab-ci.yml@refs/heads/main";
+        assertThat(accepts(gitlab, job + "push" + file)).isTrue();
+        assertThat(List.of(
+                        "push",
+                        "trigger" + file,
+                        "push" + file.replace(".gitlab-ci", "child"),
+                        "push" + file.replace("/acme", "/other/acme")))
+                .noneMatch(other -> accepts(gitlab, job + other));
+    }
+
+    @Test
+    void aRuleWithoutEventsAcceptsWhatItAlwaysDid() throws TokenException {
+        assertThat(github("ref=refs/heads/main event_name=workflow_run")).isEqualTo("main");
+    }
 }
