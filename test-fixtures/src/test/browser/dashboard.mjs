@@ -97,6 +97,7 @@ async function rollBackAService() {
   const card = problem('demo_web');
   await see('update failed', card);
   await see('missing:1', card.locator('.reason'));
+  await see('app:2 -> missing:1', card);
   await button('Roll back', card).click();
   await see('demo_web', dialog);
   await button('Cancel', dialog).click();
@@ -162,7 +163,11 @@ async function checkOverview() {
   assert.match(await card.locator('.version.new').textContent(), /shop\/api:2\.1\s*0 running/);
   assert.match(await card.locator('.version.old').textContent(), /shop\/api:2\.0\s*3 running/);
   await see('exit 1', card.locator('.reason'));
+  await see(/Revision 2, deployed by .+: Add the payment provider/, card);
+  await see('shop/api:2.0 -> shop/api:2.1', card);
   await see('no suitable node', problem('reports_render'));
+  await see(/fake: does not satisfy node.labels.gpu.+not set on the node/, problem('reports_render'));
+  assert.equal(await page.locator('.problem .since time').count(), 2);
   await see('cannot be placed', row('reports', 'render'));
   await see('1 of 1 completed', row('reports', 'migrate'));
   await see('1 failed, 2 healthy, 1 idle', region('shop'));
@@ -236,11 +241,24 @@ async function checkRefusedCalls() {
   await page.unrouteAll();
 }
 
+async function checkViewRole() {
+  await ask('become a viewer');
+  await see('Live, read-only');
+  for (const [path, text] of [['services/shop_api', 'shop/api:2.0 -> shop/api:2.1'], ['stacks/shop/revisions', 'oldest retained'], ['stacks/shop', 'shop_default']]) {
+    await page.goto(`${address}#/${path}`);
+    await see(text);
+    assert.deepEqual(await page.locator('main button').allTextContents(), [], path);
+  }
+  await photograph('read-only');
+  await ask('become a deployer');
+}
+
 async function stackScenario() {
   await checkOverview();
   await checkStack();
   await checkServiceTaskAndNode();
   await checkRefusedCalls();
+  await checkViewRole();
 
   const card = problem('shop_api');
   const settledOn = async image => {
@@ -267,6 +285,7 @@ async function stackScenario() {
   await ask('lose the node');
   await link('stackctl').click();
   await see('down', page.locator('.problem').first().and(problem('fake')));
+  await see(/^since /, problem('fake'));
   await photograph('node-down');
   await link('Nodes').click();
   await see('No usage from fake', region('Usage'));

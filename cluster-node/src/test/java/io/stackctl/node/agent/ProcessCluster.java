@@ -144,9 +144,9 @@ public final class ProcessCluster implements AutoCloseable {
         return InProcessChannelBuilder.forName(name).build();
     }
 
-    /** A new channel whose calls pass through the interceptor; the caller closes it. */
-    public ManagedChannel channel(ClientInterceptor interceptor) {
-        return InProcessChannelBuilder.forName(name).intercept(interceptor).build();
+    /** A new channel whose calls pass through the interceptors; the caller closes it. */
+    public ManagedChannel channel(ClientInterceptor... interceptors) {
+        return InProcessChannelBuilder.forName(name).intercept(interceptors).build();
     }
 
     public ClusterState state() {

@@ -4,6 +4,7 @@ import io.stackctl.cli.client.Responses;
 import io.stackctl.cli.client.ServiceState;
 import io.stackctl.cli.listing.OutOfSyncNodes;
 import io.stackctl.cli.output.NaturalOrder;
+import io.stackctl.cluster.Grant;
 import io.stackctl.cluster.Lag;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Stack;
@@ -19,13 +20,21 @@ final class ClusterSnapshot {
     private ClusterSnapshot() {}
 
     /** {@code members} tells which node is the leader and which managers do not respond to it. */
-    static String json(Responses.Tasks found, List<Stack> stacks, Responses.Nodes members, Instant now) {
+    static String json(
+            Responses.Tasks found, List<Stack> stacks, Responses.Nodes members, ProblemStarts starts, Instant now) {
+        starts.nextSnapshot();
         var tasks = new TaskFields(found, now);
-        var services = new ServiceFields(found.nodes(), tasks, now);
+        var services = new ServiceFields(found.nodes(), tasks, starts, now);
         var stacksByName = new HashMap<String, Stack>();
         stacks.forEach(stack -> stacksByName.put(stack.name(), stack));
         return Json.compact(new Fields()
-                .put("nodes", JsonValues.list(found.nodes().stream().map(node -> node(node, tasks, members))))
+                .put(
+                        "nodes",
+                        JsonValues.list(found.nodes().stream()
+                                .map(node -> node(node, tasks, members)
+                                        .put("since", JsonValues.time(since(node, members, starts, now))))))
+                // A client sees only the stacks that its role covers, so the role alone decides.
+                .put("readOnly", Value.of(!members.grant().role().includes(Grant.Role.DEPLOY)))
                 .put("stacks", JsonValues.list(stacks.stream().map(ClusterSnapshot::stack)))
                 .put(
                         "services",
@@ -35,6 +44,14 @@ final class ClusterSnapshot {
                                         services.of(service, service.stackName().map(stacksByName::get)))))
                 .put("tasks", JsonValues.list(found.services().stream().flatMap(tasks::alive)))
                 .value());
+    }
+
+    /** The cluster does not record when a manager stopped responding to the leader, so that counts from when it is first seen. */
+    private static Instant since(Node node, Responses.Nodes members, ProblemStarts starts, Instant now) {
+        boolean inState = node.status().state() != Node.State.READY || Lag.of(node) != Lag.NONE;
+        return inState || members.isReachable(node)
+                ? starts.of(node.id().value(), node.status().state() + " " + Lag.of(node), node.updatedAt())
+                : starts.of(node.id().value(), "unreachable", now);
     }
 
     private static Fields node(Node node, TaskFields tasks, Responses.Nodes members) {

@@ -25,6 +25,7 @@ final class ClusterWatch implements AutoCloseable {
     private final Thread thread;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition moved = lock.newCondition();
+    private final ProblemStarts starts = new ProblemStarts();
     private int pages;
     private volatile Responses.Tasks found = new Responses.Tasks(List.of(), Map.of(), List.of(), List.of());
     private List<Stack> stacks = List.of();
@@ -123,7 +124,7 @@ final class ClusterWatch implements AutoCloseable {
 
     private String snapshot() throws ClusterException, InterruptedException {
         var members = unlessRefused(client::nodes, new Responses.Nodes(List.of(), "", "", List.of(), List.of()));
-        return ClusterSnapshot.json(found, stacks, members, clock.instant());
+        return ClusterSnapshot.json(found, stacks, members, starts, clock.instant());
     }
 
     private interface Query<T> {
@@ -159,6 +160,7 @@ final class ClusterWatch implements AutoCloseable {
     private static String problem(ClusterException failure) {
         return Json.compact(new Fields()
                 .put("problem", Value.of(String.valueOf(failure.getMessage())))
+                .put("refused", Value.of(failure.reason() == ClusterException.Reason.REFUSED))
                 .value());
     }
 

@@ -38,6 +38,7 @@ public final class DashboardServer implements AutoCloseable {
     private final DetailQueries details;
     private final LogStream logs;
     private final EventHistory events;
+    private final LastUpdate lastUpdate;
     private final UsageHistory usage;
     private final Semaphore streams = new Semaphore(Limits.STREAMS);
     private final ExecutorService calls = Executors.newVirtualThreadPerTaskExecutor();
@@ -59,6 +60,7 @@ public final class DashboardServer implements AutoCloseable {
         this.details = new DetailQueries(client, clock);
         this.logs = new LogStream(client);
         this.events = new EventHistory(client);
+        this.lastUpdate = new LastUpdate(client, events);
         this.usage = new UsageHistory(client, clock, watch);
     }
 
@@ -124,6 +126,8 @@ public final class DashboardServer implements AutoCloseable {
             case "history" -> sendFound(call, details.history(stack), "Stack " + stack);
             case "service" -> sendFound(call, details.service(service), "Service " + service);
             case "task" -> sendFound(call, details.task(service, target), "Task " + target);
+            case "placement" -> sendJson(call, details.placement(service));
+            case "update" -> sendJson(call, lastUpdate.of(service));
             case "volumes" -> sendJson(call, details.volumes());
             case "networks" -> sendJson(call, details.networks());
             case "events" -> sendJson(call, events.newest(asked));

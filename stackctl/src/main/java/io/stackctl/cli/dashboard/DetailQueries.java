@@ -65,6 +65,14 @@ final class DetailQueries {
                                 .value()));
     }
 
+    /** The nodes that cannot take another task of the service, each with its reason. */
+    Value placement(String service) throws ClusterException, InterruptedException {
+        return JsonValues.list(client.rejections(service).stream()
+                .map(rejection -> new Fields()
+                        .put("node", Value.of(rejection.node().value()))
+                        .put("reason", Value.of(rejection.reason()))));
+    }
+
     Value volumes() throws ClusterException, InterruptedException {
         var listed = client.volumes().list(List.of(), false);
         return new Fields()

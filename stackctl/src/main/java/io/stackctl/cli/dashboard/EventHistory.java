@@ -3,6 +3,7 @@ package io.stackctl.cli.dashboard;
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.ClusterException;
 import io.stackctl.cli.client.EventFeed;
+import io.stackctl.cluster.ServiceId;
 import io.stackctl.event.ClusterEvent;
 import io.stackctl.inspect.Fields;
 import io.stackctl.template.Value;
@@ -31,6 +32,21 @@ final class EventHistory {
                     .filter(event -> matches(event, filters))
                     .limit(Limits.EVENTS_SHOWN)
                     .map(EventHistory::fields));
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** The newest update of the service that a client requested, if the managers still have its event. */
+    Optional<ClusterEvent> lastUpdate(ServiceId service) throws ClusterException, InterruptedException {
+        lock.lockInterruptibly();
+        try {
+            fetch();
+            return events.reversed().stream()
+                    .filter(event -> event.id().equals(service.value())
+                            && event.action().equals("update")
+                            && !event.caller().isEmpty())
+                    .findFirst();
         } finally {
             lock.unlock();
         }

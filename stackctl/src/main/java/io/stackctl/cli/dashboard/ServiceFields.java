@@ -29,9 +29,11 @@ final class ServiceFields {
 
     private final List<Node> nodes;
     private final TaskFields tasks;
+    private final ProblemStarts starts;
     private final Instant now;
 
-    ServiceFields(List<Node> nodes, TaskFields tasks, Instant now) {
+    ServiceFields(List<Node> nodes, TaskFields tasks, ProblemStarts starts, Instant now) {
+        this.starts = starts;
         this.nodes = nodes;
         this.tasks = tasks;
         this.now = now;
@@ -52,6 +54,7 @@ final class ServiceFields {
                         new Fields().put("cron", Value.of(schedule.cron())).put("zone", Value.of(schedule.zone()))));
         service.service().due().ifPresent(due -> fields.put("due", JsonValues.time(due.at())));
         return fields.put("stack", Value.of(service.stackName().orElse("")))
+                .put("changed", JsonValues.time(service.service().updatedAt()))
                 .put("short", Value.of(service.shortName()))
                 .put("running", Value.of(replicas.running()))
                 .put("wanted", Value.of(replicas.desired()))
@@ -78,6 +81,10 @@ final class ServiceFields {
                 .put("level", JsonValues.word(health.level()))
                 .put("state", Value.of(health.state()))
                 .put("reason", Value.of(health.reason()));
+        health.since()
+                .ifPresent(since -> fields.put(
+                        "since",
+                        JsonValues.time(starts.of(service.service().id().value(), health.state(), since))));
         health.culprit()
                 .ifPresent(task -> fields.object(
                         "task",
@@ -122,7 +129,7 @@ final class ServiceFields {
         return revision.result() == StackRevision.Result.ROLLING || revision.result() == StackRevision.Result.PAUSED;
     }
 
-    private static boolean reverting(Progress progress) {
+    static boolean reverting(Progress progress) {
         return switch (progress) {
             case Progress.Rolling rolling -> rolling.direction() == Progress.Direction.BACK;
             case Progress.Paused paused -> paused.direction() == Progress.Direction.BACK;

@@ -73,7 +73,7 @@ public final class RevisionRows {
     }
 
     /** The author is what the client claimed, so the verified caller follows it. */
-    private static String who(StackRevision revision) {
+    public static String who(StackRevision revision) {
         return revision.caller().isEmpty()
                 ? revision.author()
                 : (revision.author() + " (" + revision.caller() + ")").strip();

@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
@@ -23,8 +24,9 @@ import java.util.regex.Pattern;
  * @param state the state in a few words, such as {@code update failed}
  * @param reason the cause of the state; empty if there is nothing to explain
  * @param culprit the failed task whose log explains the state
+ * @param since when the problem began, as far as the retained tasks show; empty if the state is no problem
  */
-public record ServiceHealth(Level level, String state, String reason, Optional<Task> culprit) {
+public record ServiceHealth(Level level, String state, String reason, Optional<Task> culprit, Optional<Instant> since) {
     /** The end of a stored rollout message, which names the failed task but not its error. */
     private static final Pattern BLAME = Pattern.compile(" due to failure or early termination of task ([\\w-]+)");
 
@@ -53,6 +55,14 @@ public record ServiceHealth(Level level, String state, String reason, Optional<T
         return new Assessment(service, nodes, now, SlotView.of(status, service), Replicas.of(service, nodes)).health();
     }
 
+    private ServiceHealth(Level level, String state, String reason, Optional<Task> culprit) {
+        this(level, state, reason, culprit, culprit.map(task -> task.status().at()));
+    }
+
+    private ServiceHealth from(Instant start) {
+        return new ServiceHealth(level, state, reason, culprit, Optional.of(start));
+    }
+
     private static ServiceHealth plain(Level level, String state, String reason) {
         return new ServiceHealth(level, state, TaskDescriptions.oneLine(reason), Optional.empty());
     }
@@ -62,7 +72,10 @@ public record ServiceHealth(Level level, String state, String reason, Optional<T
         ServiceHealth health() {
             if (service.quarantine().isPresent()) {
                 return plain(
-                        Level.FAILED, "quarantined", service.quarantine().get().explanation());
+                                Level.FAILED,
+                                "quarantined",
+                                service.quarantine().get().explanation())
+                        .from(service.quarantine().get().since());
             }
             if (service.service().removing()) {
                 return plain(Level.BUSY, "removing", "");
@@ -75,18 +88,24 @@ public record ServiceHealth(Level level, String state, String reason, Optional<T
             return switch (service.service().progress()) {
                 case Progress.Paused paused
                 when paused.asked() ->
-                    trouble().orElseGet(() -> plain(Level.HELD, HeldUpdates.state(service), paused.why()));
-                case Progress.Paused paused -> failedRollout(paused);
+                    trouble()
+                            .orElseGet(() -> plain(Level.HELD, HeldUpdates.state(service), paused.why())
+                                    .from(paused.at()));
+                case Progress.Paused paused -> failedRollout(paused).from(paused.at());
                 case Progress.Rolling rolling
                 when rolling.direction() == Progress.Direction.BACK ->
                     trouble()
                             .orElseGet(() -> rolling.why()
                                     .filter(BLAME.asPredicate())
-                                    .map(why -> blamed(Level.WARNING, "rolling back", why))
+                                    .map(why -> blamed(Level.WARNING, "rolling back", why)
+                                            .from(rolling.startedAt()))
                                     .orElseGet(() -> plain(Level.BUSY, "rolling back", waiting())));
                 case Progress.Rolling _ -> trouble().orElseGet(this::rolling);
                 case Progress.RolledBack back
-                when back.failed() -> trouble().orElseGet(() -> blamed(Level.WARNING, "rolled back", back.why()));
+                when back.failed() ->
+                    trouble()
+                            .orElseGet(() -> blamed(Level.WARNING, "rolled back", back.why())
+                                    .from(back.at()));
                 case Progress.RolledBack _, Progress.Settled _ -> trouble().orElseGet(this::settled);
             };
         }
@@ -151,10 +170,14 @@ public record ServiceHealth(Level level, String state, String reason, Optional<T
                             && task.waiting()
                                     .filter(why -> !why.equals(RESTART_DELAY))
                                     .isPresent())
-                    .map(task -> plain(level, "cannot be placed", task.waiting().orElseThrow()))
+                    .map(task -> plain(level, "cannot be placed", task.waiting().orElseThrow())
+                            .from(task.createdAt()))
                     .or(() -> newest(task -> task.volumeWait().isPresent())
-                            .map(task ->
-                                    plain(level, "cannot start", task.obstacle().orElseThrow())));
+                            .map(task -> plain(
+                                            level,
+                                            "cannot start",
+                                            task.obstacle().orElseThrow())
+                                    .from(task.createdAt())));
         }
 
         private Optional<ServiceHealth> failedRun() {
@@ -175,10 +198,23 @@ public record ServiceHealth(Level level, String state, String reason, Optional<T
                 };
                 if (culprit.isPresent()) {
                     var state = slot.stage() == SlotView.Stage.FAILED ? "failed" : "restarting";
-                    return Optional.of(new ServiceHealth(level, state, failure(culprit.get()), culprit));
+                    return Optional.of(new ServiceHealth(level, state, failure(culprit.get()), culprit)
+                            .from(firstFailure(slot.task().orElseThrow(), culprit.get())));
                 }
             }
             return Optional.empty();
+        }
+
+        /** The end of the oldest retained task in the series of failures that led to the slot's current task. */
+        private Instant firstFailure(Task current, Task last) {
+            return service.tasks().stream()
+                    .filter(task -> task.slot().equals(current.slot())
+                            && !task.alive()
+                            && !task.id().equals(current.id()))
+                    .sorted(Comparator.comparing(Task::born).reversed())
+                    .limit(current.attempts().consecutive())
+                    .map(task -> task.status().at())
+                    .reduce(last.status().at(), BinaryOperator.minBy(Comparator.naturalOrder()));
         }
 
         /** A task that exits with code 0 and is restarted counts too. */
@@ -218,18 +254,26 @@ public record ServiceHealth(Level level, String state, String reason, Optional<T
             if (slots.isEmpty() && replicas.desired() == 0) {
                 return service.spec().mode().onEachNode()
                         ? plain(Level.WARNING, "cannot be placed", "no available node meets its placement constraints")
+                                .from(lastChange(_ -> true))
                         : plain(Level.IDLE, "scaled to 0", "");
             }
             var lost = newest(task -> task.alive() && task.staying() && unreachable(task));
             if (lost.isPresent() && replicas.running() < replicas.desired()) {
                 return plain(
-                        replicas.running() == 0 ? Level.FAILED : Level.WARNING,
-                        "degraded",
-                        label(lost.get()) + " is unreachable");
+                                replicas.running() == 0 ? Level.FAILED : Level.WARNING,
+                                "degraded",
+                                label(lost.get()) + " is unreachable")
+                        .from(lostAt(lost.get()));
             }
             if (slots.stream().anyMatch(slot -> slot.stage() != SlotView.Stage.DONE)) {
                 var why = waiting();
-                return why.isEmpty() ? plain(Level.BUSY, "starting", "") : plain(Level.WARNING, "waiting", why);
+                return why.isEmpty()
+                        ? plain(Level.BUSY, "starting", "")
+                        : plain(Level.WARNING, "waiting", why)
+                                .from(newest(task ->
+                                                task.alive() && task.waiting().isPresent())
+                                        .orElseThrow()
+                                        .createdAt());
             }
             if (replicas.running() == 0) {
                 boolean rests = service.tasks().stream().anyMatch(task -> task.rests(now));
@@ -248,6 +292,7 @@ public record ServiceHealth(Level level, String state, String reason, Optional<T
                     .orElse("");
             return erring.isPresent()
                     ? plain(Level.WARNING, "degraded", complaint)
+                            .from(erring.get().status().at())
                     : plain(Level.OK, TaskDescriptions.well(service), complaint);
         }
 
@@ -258,6 +303,20 @@ public record ServiceHealth(Level level, String state, String reason, Optional<T
                             && task.waiting().isPresent())
                     .flatMap(Task::waiting)
                     .orElse("");
+        }
+
+        private Instant lostAt(Task task) {
+            return task.status().halted()
+                    ? task.status().at()
+                    : lastChange(node -> task.node().equals(Optional.of(node.id())));
+        }
+
+        /** For a problem that has no time of its own, and must have begun with a change of the service or of one of these nodes. */
+        private Instant lastChange(Predicate<Node> involved) {
+            return nodes.stream()
+                    .filter(involved)
+                    .map(Node::updatedAt)
+                    .reduce(service.service().updatedAt(), BinaryOperator.maxBy(Comparator.naturalOrder()));
         }
 
         private boolean unreachable(Task task) {

@@ -59,7 +59,8 @@ public final class RevisionChanges {
         return changes.lines.isEmpty() ? List.of("nothing") : List.copyOf(changes.lines);
     }
 
-    private static List<String> fields(ServiceSpec before, ServiceSpec after) {
+    /** One line for each changed field of a service. */
+    public static List<String> fields(ServiceSpec before, ServiceSpec after) {
         return SpecDiff.between(before, after).fields().stream()
                 .filter(field -> !field.path().endsWith(IMAGE_AS_WRITTEN))
                 .map(PlanPrinter::line)

@@ -1,6 +1,7 @@
 // The actions on services and stacks. Each is confirmed in a dialog, which also shows its error.
 import { Fragment, createContext, h, useContext, useEffect, useLayoutEffect, useRef, useState } from './dom.js';
 import { count } from './format.js';
+import { useCluster } from './model.js';
 import { post } from './server.js';
 
 const NOTICE_MILLIS = 8000;
@@ -71,8 +72,10 @@ export function rollBack(service, stack) {
 
 const ActionContext = createContext();
 
+/** Renders nothing if the role does not permit changes. */
 export function ActionButton({ action, primary, label }) {
   const { open, offline } = useContext(ActionContext);
+  if (useCluster().readOnly) return null;
   return h('button', { type: 'button', class: primary && 'primary', disabled: offline, onClick: () => open(action) }, label ?? action.label);
 }
 

@@ -16,7 +16,7 @@ export function troubleFirst(a, b) {
 }
 
 function nodeHealth(node) {
-  const health = (level, state, reason = node.message) => ({ level, state, reason });
+  const health = (level, state, reason = node.message) => ({ level, state, reason, since: node.since });
   if (node.state === 'down') return health('failed', 'down');
   if (node.state !== 'ready') return health('warning', node.state);
   if (node.outOfSync) return health('warning', 'out of sync');
@@ -32,7 +32,7 @@ function stackHealth(services) {
   return health.level === 'ok' ? { level: 'ok', state: 'healthy' } : health;
 }
 
-function groupBy(items, field) {
+export function groupBy(items, field) {
   const groups = new Map();
   for (const item of items) {
     if (!groups.has(item[field])) groups.set(item[field], []);
@@ -68,6 +68,7 @@ export function indexCluster(snapshot) {
     services,
     stacks,
     tasks: snapshot.tasks,
+    readOnly: snapshot.readOnly,
     node: lookup(nodes, 'id'),
     service: lookup(services, 'name'),
     stack: lookup(stacks, 'name'),

@@ -23,9 +23,9 @@ function view([kind, name, tab, task]) {
   return h(Missing, { title: 'Page not found' }, 'The dashboard has no page at this URL.');
 }
 
-function TopBar({ route, cluster, problem }) {
+function TopBar({ route, cluster, problem, failure }) {
   const trouble = cluster ? [...cluster.services, ...cluster.nodes].filter(needsAttention).length : 0;
-  const [level, state] = problem ? ['failed', 'Disconnected'] : cluster ? ['ok', 'Live'] : ['idle', 'Connecting'];
+  const [level, state] = problem ? ['failed', failure] : cluster ? ['ok', cluster.readOnly ? 'Live, read-only' : 'Live'] : ['idle', 'Connecting'];
   return h('header.top', h('div.width',
     h('a.brand', { href: overviewUrl, 'aria-label': 'stackctl' }, h('img', { src: 'icon.svg', alt: '' }), h('span', 'stackctl')),
     h('nav', { 'aria-label': 'Main' },
@@ -37,7 +37,8 @@ function TopBar({ route, cluster, problem }) {
 
 function App() {
   const route = useRoute();
-  const { cluster, problem, lostAt } = useClusterStream();
+  const { cluster, problem, refused, lostAt } = useClusterStream();
+  const failure = refused ? 'Access refused' : 'Disconnected';
   const main = useRef();
   // Changing the tab of a page keeps the scroll position and the focus.
   const page = [route[0], route[1], route[3]].join('/');
@@ -49,9 +50,9 @@ function App() {
     main.current.focus({ preventScroll: true });
   }, [page]);
   return h(Fragment,
-    h(TopBar, { route, cluster, problem }),
+    h(TopBar, { route, cluster, problem, failure }),
     problem && h('div.banner', { role: 'alert' }, h('div.width',
-      h('strong', cluster ? `Disconnected. This is the state at ${clock(lostAt)}.` : 'Cannot load the cluster.'), ' ', problem)),
+      h('strong', cluster ? `${failure}. This is the state at ${clock(lostAt)}.` : 'Cannot load the cluster.'), ' ', problem)),
     h(Actions, { offline: Boolean(problem) },
       h('main.width', { ref: main, tabIndex: -1, class: problem && 'stale' },
         cluster

@@ -24,12 +24,12 @@ export function useClusterStream() {
     if (!visible) return undefined;
     let source;
     let retry;
-    const lose = problem => setState(before => ({ cluster: before.cluster, problem, lostAt: before.lostAt ?? Date.now() }));
+    const lose = (problem, refused) => setState(before => ({ cluster: before.cluster, problem, refused, lostAt: before.lostAt ?? Date.now() }));
     const connect = () => {
       source = new EventSource('cluster');
       source.onmessage = event => {
         const snapshot = JSON.parse(event.data);
-        if (snapshot.problem) lose(snapshot.problem);
+        if (snapshot.problem) lose(snapshot.problem, snapshot.refused);
         else setState({ cluster: indexCluster(snapshot) });
       };
       // The browser itself does not reconnect after an HTTP error.

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cli.ProcessRun;
 import io.stackctl.cli.client.ClusterClient;
+import io.stackctl.cluster.Grant;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Task;
 import io.stackctl.fixtures.Await;
@@ -25,6 +26,7 @@ final class Dashboard implements AutoCloseable {
 
     private final Path folder;
     private final ProcessCluster cluster;
+    private final ReportedRole role = new ReportedRole();
     private final ClusterClient client;
     private final DashboardServer server;
 
@@ -39,7 +41,7 @@ final class Dashboard implements AutoCloseable {
         cluster.upgradeAgent();
         cluster.engine().addImage("app:1");
         cluster.engine().addImage("app:2");
-        client = ClusterClient.over(cluster.channel(new RefusedCalls(refused)));
+        client = ClusterClient.over(cluster.channel(new RefusedCalls(refused), role));
         server = DashboardServer.start(0, client, InstantSource.system(), line -> {
             var run = ProcessRun.of(cluster, line.toArray(String[]::new));
             return new DashboardServer.CommandLines.Result(run.code(), run.out() + run.err());
@@ -98,6 +100,10 @@ final class Dashboard implements AutoCloseable {
                 .sorted(Comparator.comparing(Task::slot))
                 .map(task -> task.id().value())
                 .toList();
+    }
+
+    void useRole(Grant.Role other) {
+        role.set(other);
     }
 
     /** Stops the server, as Ctrl-C does. */

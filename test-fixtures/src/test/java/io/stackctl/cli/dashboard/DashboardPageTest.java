@@ -3,6 +3,7 @@ package io.stackctl.cli.dashboard;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cli.FakeVolumes;
+import io.stackctl.cluster.Grant;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -60,6 +61,8 @@ class DashboardPageTest {
             shop.releaseCrashingVersion();
             browse(dashboard, "stack", request -> {
                 switch (request) {
+                    case "become a viewer" -> dashboard.useRole(Grant.Role.VIEW);
+                    case "become a deployer" -> dashboard.useRole(Grant.Role.DEPLOY);
                     case "release a canary" -> shop.releaseCanary();
                     case "lose the node" -> {
                         assertThat(dashboard.running("shop_api", "shop/api:2.2"))

@@ -47,6 +47,12 @@ class DashboardViewsTest {
         assertThat(api.path("updated").asInt()).isZero();
         assertThat(api.path("oldImages").toString()).isEqualTo("[\"shop/api:2.0\"]");
         assertThat(api.path("undo").asString()).isEqualTo("release");
+        assertThat(api.at("/health/since").asLong())
+                .isBetween(api.path("changed").asLong() - 60_000, System.currentTimeMillis());
+        var update = get("update?service=shop_api");
+        assertThat(update.path("revision").asInt()).isEqualTo(2);
+        assertThat(update.path("who").asString()).isNotEmpty();
+        assertThat(update.path("changes").toString()).contains("shop/api:2.0 -> shop/api:2.1");
         var task = api.at("/health/task/id").asString();
         assertThat(api.at("/health/reason").asString())
                 .contains("on fake: exit 1")
@@ -82,6 +88,45 @@ class DashboardViewsTest {
                 """, "--detach");
         assertThat(awaitState("demo_web", "update failed").at("/health/reason").asString())
                 .contains("was not serving within x-progress-deadline");
+    }
+
+    @Test
+    void anUpdateThatWasRolledBackStillSaysWhatItChanged() throws IOException {
+        dashboard.good(
+                "service",
+                "update",
+                "--detach",
+                "--update-failure-action",
+                "rollback",
+                "--rollback-monitor",
+                "1ms",
+                "--image",
+                "missing:1",
+                "--env-add",
+                "KEY=hunter2",
+                "demo_web");
+        assertThat(awaitState("demo_web", "rolled back").at("/health/since").isNumber())
+                .isTrue();
+        assertThat(get("update?service=demo_web").toString())
+                .contains("app:1 -> missing:1", "KEY")
+                .doesNotContain("hunter2", "revision");
+    }
+
+    @Test
+    void aTaskThatCannotBePlacedHasAReasonForEachNode() throws IOException {
+        dashboard.deploy(
+                "gpu",
+                "services: {render: {image: 'app:1', deploy: {placement: {constraints: [node.labels.gpu == yes]}}}}",
+                "--detach",
+                "--allow-pending");
+        assertThat(awaitState("gpu_render", "cannot be placed")
+                        .at("/health/since")
+                        .isNumber())
+                .isTrue();
+        assertThat(get("placement?service=gpu_render").findValuesAsString("reason"))
+                .singleElement()
+                .asString()
+                .contains("node.labels.gpu", "not set on the node");
     }
 
     @Test

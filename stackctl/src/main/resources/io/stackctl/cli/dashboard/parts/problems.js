@@ -1,15 +1,42 @@
 // Cards for the services and nodes that need attention: what is wrong, why, and what to do.
 import { ActionButton, abort, promote, resume, rollBack } from '../actions.js';
 import { Fragment, h, useState } from '../dom.js';
-import { count, withoutColors } from '../format.js';
-import { needsAttention, troubleFirst, useCluster } from '../model.js';
+import { count, join, withoutColors } from '../format.js';
+import { groupBy, needsAttention, troubleFirst, useCluster } from '../model.js';
 import { nodeUrl, serviceUrl, taskUrl } from '../routes.js';
 import { useQuery } from '../server.js';
-import { Badge } from './basics.js';
+import { Badge, NodeLink, Time, commaSeparated } from './basics.js';
+import { Change } from './revisions.js';
 import { Replicas, Versions, betweenVersions } from './services.js';
 
 /** Each card fetches a log, so a cluster-wide failure does not open all of them at once. */
 const FIRST_CARDS = 5;
+/** The number of reasons that a card lists, and of nodes for each reason. */
+const MOST_LISTED = 8;
+const PLACEMENT_MILLIS = 10_000;
+
+export const Since = ({ at }) => at && h('span.faint.since', 'since ', h(Time, { at }));
+
+/** The nodes that cannot take the service's task, grouped by reason. */
+function Rejections({ service }) {
+  const { data = [] } = useQuery('placement', { service: service.name }, { every: PLACEMENT_MILLIS, version: service.health.reason });
+  const groups = [...groupBy(data, 'reason')];
+  const more = items => items.length > MOST_LISTED && ` and ${items.length - MOST_LISTED} more`;
+  return groups.length > 0 && h('ul.rejections', { 'aria-label': 'Nodes that cannot run it' },
+    groups.slice(0, MOST_LISTED).map(([reason, nodes]) => h('li', { key: reason },
+      commaSeparated(nodes.slice(0, MOST_LISTED).map(({ node }) => h(NodeLink, { id: node }))), more(nodes), `: ${reason}`)),
+    more(groups) && h('li.faint', more(groups)));
+}
+
+/** Who made the update that the problem belongs to, and what it changed. */
+function LastUpdate({ service }) {
+  const { data } = useQuery('update', { service: service.name }, { version: join(service.rollout, service.image, service.changed) });
+  if (!data) return null;
+  const { who, at, revision, message, changes = [] } = data;
+  return h('div.cause.update',
+    at && h('p.faint', revision ? `Revision ${revision}, deployed` : 'Updated', who && ` by ${who}`, ' ', h(Time, { at }), message && `: ${message}`),
+    changes.length > 0 && h('pre.diff', changes.map(line => h(Change, { line: ` ${line}` }))));
+}
 
 function Excerpt({ id }) {
   const { data, error } = useQuery('excerpt', { of: id });
@@ -34,31 +61,35 @@ export function remedies(service, stack) {
 
 /** `own` is set on the service's own page, whose heading already has its name. */
 export function ServiceProblem({ service, own }) {
-  const { level, reason, task } = service.health;
+  const { level, state, reason, task, since } = service.health;
   const actions = remedies(service, useCluster().stack(service.stack));
   const versions = betweenVersions(service);
   return h('article.card.problem', { class: level, 'aria-label': service.name },
     h('header',
       h('div.title',
-        own ? h('h2.sentence', service.health.state) : [h('h3', h('a', { href: serviceUrl(service.name) }, service.name)), h(Badge, { health: service.health })],
-        !versions && h('span.faint', h(Replicas, { service }))),
+        own ? h('h2.sentence', state) : [h('h3', h('a', { href: serviceUrl(service.name) }, service.name)), h(Badge, { health: service.health })],
+        !versions && h('span.faint', h(Replicas, { service })),
+        h(Since, { at: since })),
       h('div.buttons', actions.map((action, index) => h(ActionButton, { key: action.label, action, primary: !index })))),
     h('div.body',
       versions && h(Versions, { service }),
       h('div.cause',
         reason && h('p.reason', reason),
+        (state === 'cannot be placed' || reason.includes('no suitable node')) && h(Rejections, { service }),
         level === 'held' && service.canary && h('p.faint', 'Both versions receive traffic until you promote or abort the release.'),
         task && h(Fragment,
           task.probe.length > 0 && h('pre.excerpt', task.probe.map(line => `health check: ${line}`).join('\n')),
           task.hasLog && h(Excerpt, { id: task.id }),
-          h('a', { href: taskUrl(service.name, task.id) }, `Open task ${task.name}`)))));
+          h('a', { href: taskUrl(service.name, task.id) }, `Open task ${task.name}`)),
+        service.rollout && needsAttention(service) && h(LastUpdate, { service }))));
 }
 
 export const NodeProblem = ({ node }) => h('article.card.problem', { class: node.health.level, 'aria-label': node.name },
   h('header', h('div.title',
     h('h3', 'Node ', h('a', { href: nodeUrl(node.id) }, node.name)),
     h(Badge, { health: node.health }),
-    h('span.faint', count(node.tasks.length, 'task')))),
+    h('span.faint', count(node.tasks.length, 'task')),
+    h(Since, { at: node.health.since }))),
   node.health.reason && h('div.body', h('p.reason', node.health.reason)));
 
 export function Problems({ services = [], nodes = [] }) {

@@ -9,7 +9,7 @@ const LEVELS = { settled: 'ok', rolling: 'busy', canary: 'held', paused: 'warnin
 const MARKS = { '+': 'added', '-': 'removed', '~': 'changed' };
 
 /** A line of stackctl history's changes: an object, or one of its fields, indented. */
-function Change({ line }) {
+export function Change({ line }) {
   const [, field, values] = line.match(/^ +([^+~ -].*?) {2,}(.*)$/) ?? [];
   if (!field) return h('div', { class: MARKS[line.trimStart()[0]] }, line);
   const sides = values.split(' -> ');

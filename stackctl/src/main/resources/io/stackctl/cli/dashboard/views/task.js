@@ -4,6 +4,7 @@ import { useCluster } from '../model.js';
 import { Facts, Heading, Loaded, Missing, NodeLink, Panel, ServiceLink, Time } from '../parts/basics.js';
 import { Events } from '../parts/events.js';
 import { Logs } from '../parts/logs.js';
+import { Since } from '../parts/problems.js';
 import { taskHealth } from '../parts/tasks.js';
 import { UsageCharts, useUsage } from '../parts/usage.js';
 import { serviceUrl, stackUrl } from '../routes.js';
@@ -21,6 +22,7 @@ function Task({ task, service, alive }) {
     h(Heading, { trail: [...stackTrail, [service.short, serviceUrl(service.name)]], kind: 'Task', title: task.name, health }),
     task.why && h('article.card.problem', { class: health.level === 'ok' ? 'warning' : health.level }, h('div.cause',
       h('p.reason', task.why),
+      h(Since, { at: task.since }),
       task.probe.length > 0 && h('pre.excerpt', task.probe.map(line => `health check: ${line}`).join('\n')))),
     h(Panel, { title: 'Details' }, h(Facts, {
       facts: [
