@@ -36,6 +36,7 @@ final class Installation implements AutoCloseable {
      */
     private final String pool = freePool();
 
+    private Path daemonProgram;
     private Process daemon;
 
     /** Whether concurrent tests use this daemon, in which case none may kill it. */
@@ -66,6 +67,23 @@ final class Installation implements AutoCloseable {
         var machine = new Installation(Files.createTempDirectory(root, "machine"), engine, environment);
         Await.until("the daemon listens", LIMIT, machine::listens);
         return machine;
+    }
+
+    /** Starts the daemon of an earlier build, and initializes a cluster if {@code found} is set. */
+    static Installation ofBuild(Path tree, Path root, String engine, boolean found) throws IOException {
+        var machine = new Installation(
+                Files.createTempDirectory(root, "machine"), engine, Map.of(), tree.resolve("bin/stackd"));
+        Await.until("the daemon is ready", LIMIT, found ? machine::init : machine::listens);
+        return machine;
+    }
+
+    /** Replaces the daemon of an earlier build with the current one. */
+    void upgrade() throws InterruptedException, IOException {
+        daemon.destroy();
+        daemon.waitFor();
+        daemonProgram = BIN.resolve("stackd");
+        restartDaemon();
+        awaitDaemon();
     }
 
     /** Bugs are planted in this daemon, so {@link #close} accepts them in its log. */
@@ -101,6 +119,12 @@ final class Installation implements AutoCloseable {
     }
 
     private Installation(Path folder, String engine, Map<String, String> environment) throws IOException {
+        this(folder, engine, environment, BIN.resolve("stackd"));
+    }
+
+    private Installation(Path folder, String engine, Map<String, String> environment, Path daemonProgram)
+            throws IOException {
+        this.daemonProgram = daemonProgram;
         this.folder = folder;
         this.engine = engine;
         this.environment = Map.copyOf(environment);
@@ -155,7 +179,7 @@ final class Installation implements AutoCloseable {
 
     private Process startDaemon() throws IOException {
         var builder = new ProcessBuilder(
-                        BIN.resolve("stackd").toString(),
+                        daemonProgram.toString(),
                         "--data-dir",
                         data().toString(),
                         "--run-dir",
