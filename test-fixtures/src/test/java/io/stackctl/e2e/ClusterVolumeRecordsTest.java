@@ -81,6 +81,21 @@ class ClusterVolumeRecordsTest {
         assertThat(read("one_db")).isEqualTo("worker");
         manager.good("rm", "--volumes", "--yes", "one");
         assertThat(manager.good("volume", "ls", "-q")).contains("rows");
+
+        // Docker clients deploy with the same call.
+        write(worker, "single", "worker");
+        var created = manager.run(
+                "service",
+                "create",
+                "--no-resolve-image",
+                "--name",
+                "single",
+                "--constraint",
+                "node.role==manager",
+                "--mount",
+                "source=single,target=/data",
+                TestImages.IDLE);
+        assertThat(created.all()).contains("holds volume single");
     }
 
     @Test
