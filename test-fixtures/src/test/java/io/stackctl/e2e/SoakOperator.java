@@ -314,6 +314,12 @@ final class SoakOperator {
                     Set.of(0),
                     () -> swarmField(member, "LocalNodeState").equals("active"));
         });
+        // A join that was interrupted can leave a node that never connects.
+        var id = swarmField(member, "NodeID");
+        cluster.query("node", "ls", "--format", "{{.Hostname}} {{.ID}}")
+                .lines()
+                .filter(line -> line.startsWith(node + " ") && !line.endsWith(id))
+                .forEach(line -> cluster.run("node", "rm", "--force", line.substring(node.length() + 1)));
         lab.awaitWhole();
         for (var volume : volumes) {
             if (cluster.location(volume).filter(node::equals).isEmpty()) {
