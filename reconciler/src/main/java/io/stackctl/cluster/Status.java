@@ -1,8 +1,11 @@
 package io.stackctl.cluster;
 
+import io.stackctl.spec.Immutable;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 
 /**
  * The observed status of a task's container.
@@ -18,6 +21,7 @@ import java.util.Optional;
  *     later be reported as ended or lost
  * @param warnings problems that do not prevent the task from running, such as a limit that the engine does not enforce;
  *     at most {@link Limits#STATUS_WARNINGS}, each a sentence
+ * @param anonymousVolumes the engine's names for the container's anonymous volumes, including those of the image, by path
  */
 public record Status(
         Phase phase,
@@ -29,8 +33,10 @@ public record Status(
         Optional<Instant> runningSince,
         List<HostPort> hostPorts,
         boolean halted,
-        List<String> warnings) {
+        List<String> warnings,
+        SortedMap<String, String> anonymousVolumes) {
     private static final int HOST_PORT_LENGTH = 10;
+    private static final SortedMap<String, String> NO_VOLUMES = Immutable.emptyMap();
 
     /** A host port that is mapped to the task. */
     public record HostPort(int target, int published, io.stackctl.spec.PortSpec.Protocol protocol) {}
@@ -40,6 +46,23 @@ public record Status(
         warnings = warnings.size() <= Limits.STATUS_WARNINGS
                 ? List.copyOf(warnings)
                 : List.copyOf(warnings.subList(0, Limits.STATUS_WARNINGS));
+        anonymousVolumes =
+                anonymousVolumes.isEmpty() ? NO_VOLUMES : Immutable.sorted((Map<String, String>) anonymousVolumes);
+    }
+
+    /** Creates a status without anonymous volumes. */
+    public Status(
+            Phase phase,
+            Instant at,
+            String message,
+            Optional<String> error,
+            Optional<Integer> exitCode,
+            Optional<String> container,
+            Optional<Instant> runningSince,
+            List<HostPort> hostPorts,
+            boolean halted,
+            List<String> warnings) {
+        this(phase, at, message, error, exitCode, container, runningSince, hostPorts, halted, warnings, NO_VOLUMES);
     }
 
     /** Creates a status without warnings. */
@@ -79,7 +102,11 @@ public record Status(
         return message.length()
                 + error.map(String::length).orElse(0)
                 + hostPorts.size() * HOST_PORT_LENGTH
-                + warnings.stream().mapToInt(String::length).sum();
+                + warnings.stream().mapToInt(String::length).sum()
+                + anonymousVolumes.entrySet().stream()
+                        .mapToInt(volume ->
+                                volume.getKey().length() + volume.getValue().length())
+                        .sum();
     }
 
     /** Merges a later report. The report takes precedence, but does not clear the container ID or the start time. */
@@ -95,25 +122,75 @@ public record Status(
                 since,
                 report.hostPorts.isEmpty() ? hostPorts : report.hostPorts,
                 report.halted,
-                report.warnings);
+                report.warnings,
+                report.anonymousVolumes.isEmpty() ? anonymousVolumes : report.anonymousVolumes);
     }
 
     Status at(Instant when) {
-        return new Status(phase, when, message, error, exitCode, container, runningSince, hostPorts, halted, warnings);
+        return new Status(
+                phase,
+                when,
+                message,
+                error,
+                exitCode,
+                container,
+                runningSince,
+                hostPorts,
+                halted,
+                warnings,
+                anonymousVolumes);
     }
 
     /** Returns a copy that records that the process has exited while the engine is unresponsive. */
     public Status halt() {
-        return new Status(phase, at, message, error, exitCode, container, runningSince, hostPorts, true, warnings);
+        return new Status(
+                phase,
+                at,
+                message,
+                error,
+                exitCode,
+                container,
+                runningSince,
+                hostPorts,
+                true,
+                warnings,
+                anonymousVolumes);
     }
 
     /** Returns a copy in a later phase, keeping the container details. */
     public Status moved(Phase later, Instant when, String words) {
-        return new Status(later, when, words, error, exitCode, container, runningSince, hostPorts, false, warnings);
+        return new Status(
+                later,
+                when,
+                words,
+                error,
+                exitCode,
+                container,
+                runningSince,
+                hostPorts,
+                false,
+                warnings,
+                anonymousVolumes);
     }
 
     /** Returns a copy with the warnings replaced. */
     public Status warning(List<String> texts) {
-        return new Status(phase, at, message, error, exitCode, container, runningSince, hostPorts, halted, texts);
+        return new Status(
+                phase,
+                at,
+                message,
+                error,
+                exitCode,
+                container,
+                runningSince,
+                hostPorts,
+                halted,
+                texts,
+                anonymousVolumes);
+    }
+
+    public Status withAnonymousVolumes(SortedMap<String, String> volumes) {
+        return new Status(
+                phase, at, message, error, exitCode, container, runningSince, hostPorts, halted, warnings, volumes);
     }
 }

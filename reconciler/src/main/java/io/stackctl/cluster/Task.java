@@ -195,9 +195,14 @@ public record Task(
 
     /**
      * Applies an agent's status report. Returns empty if the report changes nothing because it is late, is a duplicate,
-     * or the task has already ended. {@code report.at()} is the time at which the leader received it.
+     * or the task has already ended. An ended task can still report anonymous volumes, which earlier versions did not. {@code report.at()} is the time at which the leader received it.
      */
     public Optional<Task> hearing(Status report) {
+        if (!alive()
+                && status.anonymousVolumes().isEmpty()
+                && !report.anonymousVolumes().isEmpty()) {
+            return Optional.of(reporting(status.withAnonymousVolumes(report.anonymousVolumes())));
+        }
         if (!alive() || report.phase().compareTo(status.phase()) < 0) {
             return Optional.empty();
         }

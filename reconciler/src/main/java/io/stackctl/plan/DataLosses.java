@@ -7,6 +7,7 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
+import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.ServiceSpec;
@@ -68,7 +69,9 @@ final class DataLosses {
         return losses.stream().distinct().toList();
     }
 
-    private void changed(Service live, ServiceSpec wanted) {
+    private void changed(Service live, ServiceSpec planned) {
+        losses.addAll(DiscardedVolumes.changed(state, live, planned));
+        var wanted = AnonymousVolumes.resolved(planned);
         for (var running : specsInUse(live)) {
             if (!running.container().equals(wanted.container())) {
                 MountedData.of(running).forEach(data -> compare(live, running, data, wanted));
@@ -87,6 +90,7 @@ final class DataLosses {
                                 .map(Task::spec))
                 .distinct()
                 .map(state::spec)
+                .map(AnonymousVolumes::resolved)
                 .toList();
     }
 
@@ -149,6 +153,7 @@ final class DataLosses {
 
     /** A new service that mounts the same volume is the old one under another name. */
     private void removed(Service live) {
+        losses.addAll(DiscardedVolumes.removed(state, live));
         var created = planned.stream()
                 .filter(service -> service.before().isEmpty())
                 .map(PlannedService::spec)
@@ -160,7 +165,7 @@ final class DataLosses {
                         .max(Comparator.comparing(spec ->
                                 MountedData.of(spec).stream().anyMatch(other -> data.sameAt(data.target(), other))));
                 if (heir.isPresent()) {
-                    compare(live, running, data, heir.get());
+                    compare(live, running, data, AnonymousVolumes.resolved(heir.get()));
                 } else if (!stillMounted(data.volume())
                         || created.stream().anyMatch(spec -> hasMountAt(spec, data.target()))) {
                     var cause = "the service is removed, and no new service mounts volume " + data.volume();

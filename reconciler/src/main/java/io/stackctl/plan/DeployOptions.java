@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param onFailure overrides each service's update failure action
  * @param keep the number of stack revisions to retain, at least one
  * @param canary how many tasks of each changed service are updated before the user promotes the release; empty for all
+ * @param renewAnonymousVolumes whether services whose anonymous volumes are kept get new ones
  */
 public record DeployOptions(
         boolean prune,
@@ -21,9 +22,21 @@ public record DeployOptions(
         Optional<String> reviewed,
         Optional<StackRevision.OnFailure> onFailure,
         int keep,
-        Optional<CanarySize> canary) {
+        Optional<CanarySize> canary,
+        boolean renewAnonymousVolumes) {
     public DeployOptions {
         keep = Math.clamp(keep, 1, Limits.STACK_REVISIONS_MOST);
+    }
+
+    /** Creates options that renew no volumes. */
+    public DeployOptions(
+            boolean prune,
+            boolean allowPending,
+            Optional<String> reviewed,
+            Optional<StackRevision.OnFailure> onFailure,
+            int keep,
+            Optional<CanarySize> canary) {
+        this(prune, allowPending, reviewed, onFailure, keep, canary, false);
     }
 
     /** Creates options without a canary. */

@@ -1,5 +1,6 @@
 package io.stackctl.plan;
 
+import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.DataDirectory;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.ServiceSpec;
@@ -19,7 +20,8 @@ import java.util.stream.Collectors;
  */
 record MountedData(String target, String volume, String subpath, boolean readOnly, boolean transferable) {
     /** Leaves out disposable volumes, and host paths that are not known to hold data. */
-    static List<MountedData> of(ServiceSpec spec) {
+    static List<MountedData> of(ServiceSpec service) {
+        var spec = AnonymousVolumes.resolved(service);
         var found = new ArrayList<MountedData>();
         for (var mount : spec.container().mounts()) {
             var alone = spec.withContainer(spec.container().withMounts(List.of(mount)));

@@ -47,7 +47,8 @@ final class ServicePlanner {
         }
     }
 
-    void create(ServiceSpec spec) {
+    void create(ServiceSpec requested) {
+        var spec = AnonymousVolumePlanner.created(draft, requested);
         draft.put(PlannedService.created(draft.newService(draft.newKey(), spec, move.rolling(spec)), spec));
         draft.steps.add(new PlanStep.Create(
                 new Subject(ObjectKind.SERVICE, spec.name()), TaskCounts.wanted(draft.state(), spec)));
@@ -58,8 +59,9 @@ final class ServicePlanner {
         compare(live, running, Images.asKnown(fromFile, running).withForceUpdate(running.forceUpdate()));
     }
 
-    /** {@code wanted} must have all references pinned. */
-    void compare(Service live, ServiceSpec running, ServiceSpec wanted) {
+    /** {@code requested} must have all references pinned. */
+    void compare(Service live, ServiceSpec running, ServiceSpec requested) {
+        var wanted = AnonymousVolumePlanner.changed(draft, live, running, requested);
         if (!ModeText.of(running.mode()).equals(ModeText.of(wanted.mode()))) {
             draft.refusals.add(
                     new Refusal.ModeChange(live.name(), ModeText.of(running.mode()), ModeText.of(wanted.mode())));

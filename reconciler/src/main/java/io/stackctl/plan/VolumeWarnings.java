@@ -6,6 +6,7 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Task;
 import io.stackctl.schedule.Capacity;
+import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.DataDirectory;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.MountSpec;
@@ -47,7 +48,7 @@ final class VolumeWarnings {
 
     /** The named volumes of a service. */
     static Stream<MountSpec.Volume> named(ServiceSpec spec) {
-        return spec.container().mounts().stream()
+        return AnonymousVolumes.mounts(spec).stream()
                 .filter(MountSpec.Volume.class::isInstance)
                 .map(MountSpec.Volume.class::cast)
                 .filter(volume -> volume.name().isPresent());

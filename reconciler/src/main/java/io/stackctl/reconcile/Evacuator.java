@@ -13,6 +13,7 @@ import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskId;
 import io.stackctl.schedule.Constraints;
 import io.stackctl.schedule.Place;
+import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.Rollout;
 import java.util.List;
@@ -149,7 +150,7 @@ final class Evacuator implements Stage {
         return task.serving() instanceof Serving.Pending pending
                 && pending.entering()
                 && task.node().filter(draft::behind).isPresent()
-                && draft.spec(task).container().mounts().stream()
+                && AnonymousVolumes.mounts(draft.spec(task)).stream()
                         .allMatch(mount -> mount.readOnly() || mount instanceof MountSpec.Tmpfs)
                 && Retry.elsewhere(draft.spec(service).restart(), task);
     }

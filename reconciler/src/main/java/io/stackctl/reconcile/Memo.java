@@ -27,8 +27,8 @@ import java.util.function.Function;
 /*
  * A tick is a function of its inputs, so a service that needed nothing in the last tick needs nothing now if its inputs
  * are the same objects. Its inputs are the service, its tasks, their nodes (all nodes for a global service), the
- * settings, its stack and, if it depends on them, the nodes' applied revisions and the time. A spec never changes under
- * its key. A service that waits for anything else, such as capacity, is examined in every tick. Comparing by identity
+ * settings, its stack and, if it depends on them, the nodes' applied revisions and the time. A spec changes under
+ * its key only in a tick that examines its service. A service that waits for anything else, such as capacity, is examined in every tick. Comparing by identity
  * is safe: at worst, an equal but distinct object is examined again. Services and their tasks are both in ID order and
  * are iterated together, so a tick over 10,000 sleeping services needs no lookups.
  */

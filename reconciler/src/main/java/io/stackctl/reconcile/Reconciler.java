@@ -13,6 +13,7 @@ public final class Reconciler {
     /** The stages run in this order, and each sees the changes of the earlier stages. */
     private static final List<Stage> STAGES = List.of(
             new VolumeOwners(),
+            new AnonymousVolumeRecorder(),
             new VolumeLocator(),
             new VolumeTransfers(),
             new Evacuator(),

@@ -114,6 +114,11 @@ public record Pictures(
             switch (change) {
                 case Change.PutTask(var task) -> tasks.add(task.key());
                 case Change.RemoveTask(var key) -> tasks.add(key);
+                case Change.PutSpec(var key, var _) -> {
+                    if (state.specs().contains(key)) {
+                        after.tasks().of(key.service()).forEach(task -> tasks.add(task.key()));
+                    }
+                }
                 case Change.PutService(var service) -> services.add(service.id());
                 case Change.RemoveService(var id) -> services.add(id);
                 case Change.PutNetwork(var network) -> networks.add(network.id());
@@ -128,7 +133,6 @@ public record Pictures(
                         Change.PutTrust _,
                         Change.PutStack _,
                         Change.RemoveStack _,
-                        Change.PutSpec _,
                         Change.RemoveSpec _,
                         Change.PutSecret _,
                         Change.PutConfig _,

@@ -9,6 +9,7 @@ import io.stackctl.node.volume.StagedCopy;
 import io.stackctl.node.volume.TreeDigest;
 import io.stackctl.node.volume.UsedVolumes;
 import io.stackctl.node.volume.VolumeDirectory;
+import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.wire.ArchiveChecksum;
 import io.stackctl.wire.Pairs;
 import io.stackctl.wire.proto.EngineVolumeMessage;
@@ -19,6 +20,7 @@ import io.stackctl.wire.proto.VolumeRead;
 import io.stackctl.wire.proto.VolumeWrite;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.function.Predicate;
 
 /** Carries out one volume order on a command stream. */
@@ -28,7 +30,13 @@ record VolumeAccess(EngineVolumes engine, UsedVolumes used, CommandStream stream
 
     void list(VolumeQuery query) throws RuntimeFailure, IOException, LinkBroken, InterruptedException {
         long end = System.nanoTime() + MEASURING.toNanos();
-        for (var volume : engine.list()) {
+        var volumes = new ArrayList<>(engine.list());
+        for (var name : query.getNamesList()) {
+            if (query.getDiscover() && AnonymousVolumes.isEngineName(name)) {
+                engine.find(name).ifPresent(volumes::add);
+            }
+        }
+        for (var volume : volumes) {
             if (query.getNamesCount() > 0 && !query.getNamesList().contains(volume.name())) {
                 continue;
             }

@@ -28,6 +28,7 @@ public final class StatusCodec {
                         .setProtocol(PortCodec.PROTOCOL.toMessage(port.protocol()))));
         return message.setHalted(status.halted())
                 .addAllWarnings(status.warnings())
+                .addAllAnonymousVolumes(Pairs.toMessages(status.anonymousVolumes()))
                 .build();
     }
 
@@ -46,7 +47,8 @@ public final class StatusCodec {
                 Decoding.when(message.hasRunningSince(), message.getRunningSince(), Scalars::fromMessage),
                 Decoding.each(message.getHostPortsList(), StatusCodec::hostPort),
                 message.getHalted(),
-                message.getWarningsList());
+                message.getWarningsList(),
+                Pairs.fromMessages(message.getAnonymousVolumesList()));
     }
 
     private static Status.HostPort hostPort(HostPortMessage message) throws DecodeException {

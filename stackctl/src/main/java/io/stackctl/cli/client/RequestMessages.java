@@ -42,6 +42,7 @@ final class RequestMessages {
                 .setOnFailure(StackCodec.toMessage(deploy.conduct().onFailure()))
                 .setKeep(deploy.conduct().keep())
                 .setInheritsPorts(deploy.conduct().inheritsPorts())
+                .setRenewAnonymousVolumes(deploy.conduct().renewAnonymousVolumes())
                 .addAllRegistryAuth(Pairs.toMessages(deploy.registryAuth()));
         deploy.conduct()
                 .canary()

@@ -81,13 +81,28 @@ public final class Requests {
      * @param canary how many tasks of each changed service get the new spec first; empty for all
      * @param inheritsPorts whether the published ports are being released by their current owner, so that they need not
      *     be free yet
+     * @param renewAnonymousVolumes whether services whose anonymous volumes are kept get new ones
      */
     public record DeploySettings(
             String plan,
             Optional<StackRevision.OnFailure> onFailure,
             int keep,
             Optional<CanarySize> canary,
-            boolean inheritsPorts) {
+            boolean inheritsPorts,
+            boolean renewAnonymousVolumes) {
+        public DeploySettings(
+                String plan,
+                Optional<StackRevision.OnFailure> onFailure,
+                int keep,
+                Optional<CanarySize> canary,
+                boolean inheritsPorts) {
+            this(plan, onFailure, keep, canary, inheritsPorts, false);
+        }
+
+        public DeploySettings renewingAnonymousVolumes(boolean renew) {
+            return new DeploySettings(plan, onFailure, keep, canary, inheritsPorts, renew);
+        }
+
         public DeploySettings(
                 String plan, Optional<StackRevision.OnFailure> onFailure, int keep, Optional<CanarySize> canary) {
             this(plan, onFailure, keep, canary, false);

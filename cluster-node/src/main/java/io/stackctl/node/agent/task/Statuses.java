@@ -26,7 +26,8 @@ public final class Statuses {
                 before.runningSince(),
                 container.hostPorts().isEmpty() ? before.hostPorts() : container.hostPorts(),
                 false,
-                before.warnings());
+                before.warnings(),
+                container.anonymousVolumes());
     }
 
     /** The container exists from before the daemon restarted. One that was never recorded as ready may lack networks, and is prepared again. */
@@ -49,7 +50,8 @@ public final class Statuses {
                 Optional.of(at),
                 before.hostPorts(),
                 false,
-                before.warnings());
+                before.warnings(),
+                before.anonymousVolumes());
     }
 
     /** The container's process exited on its own. */
@@ -134,7 +136,8 @@ public final class Statuses {
                 before.runningSince(),
                 before.hostPorts(),
                 halted,
-                before.warnings());
+                before.warnings(),
+                before.anonymousVolumes());
     }
 
     private static Status ended(
@@ -154,7 +157,8 @@ public final class Statuses {
                 before.runningSince(),
                 before.hostPorts(),
                 false,
-                before.warnings());
+                before.warnings(),
+                before.anonymousVolumes());
     }
 
     private static String exit(int code) {

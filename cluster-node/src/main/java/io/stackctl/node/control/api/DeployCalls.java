@@ -49,9 +49,13 @@ final class DeployCalls {
                 : ports.check(read.request().id(), stack.services());
         var binds = checkBinds(message, stack, () -> read.request().preview(publisher.state()));
         var found = volumes.find(stack.services());
-        var notes = found.notes(publisher.state());
+        var before = publisher.state();
+        var notes = found.notes(before);
         var deployed = Replies.await(loop.ask(new QuarantineRetry<>(found.with(read.request()), stack.name())));
-        return DeployReplies.reply(deployed, stack.name(), read.unchecked(), publisher.state()).toBuilder()
+        var reply = DeployReplies.reply(deployed, stack.name(), read.unchecked(), publisher.state());
+        return reply.toBuilder()
+                .clearDataLoss()
+                .addAllDataLoss(volumes.withData(reply.getDataLossList(), before))
                 .addAllWarnings(taken)
                 .addAllWarnings(binds)
                 .addAllWarnings(notes)
@@ -62,7 +66,11 @@ final class DeployCalls {
         var stack = SpecCodec.fromMessage(message.getStack());
         var found = volumes.find(stack.services());
         var state = publisher.state();
-        var plan = DeployReplies.preview(message, found.located(state), digests);
+        var planned = DeployReplies.preview(message, found.located(state), digests);
+        var plan = planned.toBuilder()
+                .clearDataLoss()
+                .addAllDataLoss(volumes.withData(planned.getDataLossList(), state))
+                .build();
         var findings = binds(message, stack);
         if (findings.refusal().isPresent()) {
             throw Replies.refused(findings.refusal().get());

@@ -7,11 +7,13 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Status;
 import io.stackctl.cluster.TaskKey;
 import io.stackctl.node.io.Strings;
+import io.stackctl.spec.AnonymousVolumes;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * Converts an agent's task status reports into changes. A report applies only to a task on that node and can only
@@ -19,6 +21,8 @@ import java.util.SortedMap;
  * clock.
  */
 public final class StatusReports {
+    private static final int ANONYMOUS_VOLUMES_FORMAT = 8;
+
     private StatusReports() {}
 
     public static List<Change> changes(
@@ -27,7 +31,7 @@ public final class StatusReports {
         statuses.forEach((key, reported) -> state.tasks()
                 .get(key)
                 .filter(task -> task.node().equals(Optional.of(node)))
-                .flatMap(task -> task.hearing(taken(reported, now)))
+                .flatMap(task -> task.hearing(taken(reported, now).withAnonymousVolumes(volumes(state, reported))))
                 .ifPresent(task -> changes.add(new Change.PutTask(task))));
         return changes;
     }
@@ -44,6 +48,18 @@ public final class StatusReports {
                 reported.hostPorts().stream().limit(Limits.HOST_PORTS).toList(),
                 reported.halted(),
                 reported.warnings().stream().map(StatusReports::cut).toList());
+    }
+
+    private static SortedMap<String, String> volumes(ClusterState state, Status reported) {
+        var volumes = new TreeMap<String, String>();
+        if (state.settings().format() >= ANONYMOUS_VOLUMES_FORMAT) {
+            reported.anonymousVolumes().entrySet().stream()
+                    .filter(volume ->
+                            volume.getKey().length() + volume.getValue().length() <= Limits.MESSAGE_LENGTH)
+                    .limit(AnonymousVolumes.IMAGE_PATHS)
+                    .forEach(volume -> volumes.put(volume.getKey(), volume.getValue()));
+        }
+        return volumes;
     }
 
     private static String cut(String words) {

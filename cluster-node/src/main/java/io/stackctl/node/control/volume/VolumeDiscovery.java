@@ -17,6 +17,7 @@ import io.stackctl.policy.SpecPolicy;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.volume.VolumeAdoption;
 import io.stackctl.volume.VolumeAdoption.Found;
+import io.stackctl.wire.proto.DataLossMessage;
 import io.stackctl.wire.proto.EngineVolumeMessage;
 import io.stackctl.wire.proto.VolumeQuery;
 import java.util.List;
@@ -107,6 +108,11 @@ public final class VolumeDiscovery {
             });
         }
         return new Findings(names.isEmpty() ? List.of() : permitted, new VolumeAdoption.Survey(found));
+    }
+
+    /** Leaves out the discarded anonymous volumes that are empty. {@code before}: the state that the plan changes. */
+    public List<DataLossMessage> withData(List<DataLossMessage> losses, ClusterState before) {
+        return EmptyVolumes.without(losses, before, nodes);
     }
 
     private static Found kind(EngineVolumeMessage volume) {

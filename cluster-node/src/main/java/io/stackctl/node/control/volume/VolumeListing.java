@@ -5,6 +5,7 @@ import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Service;
 import io.stackctl.node.trust.Principal;
+import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.DataDirectory;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.Namespace;
@@ -149,7 +150,7 @@ final class VolumeListing {
     /** The mounts that refer to the volume, directly or through a template. */
     static Stream<MountSpec.Volume> mounts(VolumeUsers users, String name) {
         return users.of(name).stream()
-                .flatMap(user -> user.spec().container().mounts().stream()
+                .flatMap(user -> AnonymousVolumes.mounts(user.spec()).stream()
                         .flatMap(mount -> mount instanceof MountSpec.Volume volume ? Stream.of(volume) : Stream.empty())
                         .filter(volume -> VolumeMount.refersTo(user.spec(), volume, name)));
     }

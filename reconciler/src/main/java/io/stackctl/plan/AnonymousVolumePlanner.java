@@ -1,0 +1,92 @@
+package io.stackctl.plan;
+
+import io.stackctl.cluster.Service;
+import io.stackctl.cluster.Task;
+import io.stackctl.spec.AnonymousVolumeName;
+import io.stackctl.spec.AnonymousVolumes;
+import io.stackctl.spec.ServiceSpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Decides which anonymous volumes a new spec gets. The request only asks to keep them; the cluster knows which exist. */
+final class AnonymousVolumePlanner {
+    private AnonymousVolumePlanner() {}
+
+    /** A service that is deployed again after its removal finds its volumes, as it finds named ones. */
+    static ServiceSpec created(PlanDraft draft, ServiceSpec wanted) {
+        if (AnonymousVolumes.generation(wanted) == 0) {
+            return wanted;
+        }
+        var recorded = recorded(draft, wanted);
+        int latest = latest(recorded);
+        if (latest == 0 || draft.options().renewAnonymousVolumes()) {
+            return AnonymousVolumes.kept(wanted, latest + 1, List.of());
+        }
+        var paths = recorded.stream()
+                .filter(name -> name.generation() == latest)
+                .flatMap(name -> name.path().stream())
+                .toList();
+        return AnonymousVolumes.kept(wanted, latest, AnonymousVolumes.uncovered(wanted, paths));
+    }
+
+    /** Volumes that are kept stay so, even if a request omits the label, as one from an older client does. */
+    static ServiceSpec changed(PlanDraft draft, Service live, ServiceSpec running, ServiceSpec wanted) {
+        int generation = AnonymousVolumes.generation(running);
+        if (generation == 0 && AnonymousVolumes.generation(wanted) == 0) {
+            return wanted;
+        }
+        var paths = new ArrayList<>(AnonymousVolumes.imagePaths(running));
+        if (generation <= AnonymousVolumes.FIRST) {
+            withEngineVolumes(draft, live)
+                    .forEach(task -> paths.addAll(AnonymousVolumes.uncovered(
+                            draft.state().spec(task.spec()),
+                            task.status().anonymousVolumes().keySet())));
+        }
+        var kept =
+                AnonymousVolumes.kept(wanted, generation > 0 ? generation : latest(recorded(draft, wanted)) + 1, paths);
+        var mounted = AnonymousVolumes.paths(kept);
+        if (draft.options().renewAnonymousVolumes() && !mounted.isEmpty()) {
+            return AnonymousVolumes.kept(wanted, unused(draft, live, kept), List.of());
+        }
+        // The engine's volumes get their names when their tasks are replaced.
+        boolean adopts = generation == 0
+                && kept.keepsTasksOf(running)
+                && withEngineVolumes(draft, live).anyMatch(Task::staying)
+                && !mounted.isEmpty();
+        return adopts ? kept.withForceUpdate(kept.forceUpdate() + 1) : kept;
+    }
+
+    private static Stream<Task> withEngineVolumes(PlanDraft draft, Service live) {
+        return draft.state()
+                .tasks()
+                .of(live.id())
+                .values()
+                .filter(task ->
+                        task.status().anonymousVolumes().values().stream().anyMatch(AnonymousVolumes::isEngineName));
+    }
+
+    /** After a rollback, later generations than the current one have data. */
+    private static int unused(PlanDraft draft, Service live, ServiceSpec spec) {
+        int stored = draft.state()
+                .specs()
+                .keys()
+                .filter(key -> key.service().equals(live.id()))
+                .mapToInt(key -> AnonymousVolumes.generation(draft.state().spec(key)))
+                .max()
+                .orElse(0);
+        return Math.max(Math.max(stored, AnonymousVolumes.generation(spec)), latest(recorded(draft, spec))) + 1;
+    }
+
+    private static List<AnonymousVolumeName> recorded(PlanDraft draft, ServiceSpec spec) {
+        return draft.state()
+                .volumes()
+                .keys()
+                .flatMap(volume -> AnonymousVolumeName.parse(spec.name(), volume).stream())
+                .toList();
+    }
+
+    private static int latest(List<AnonymousVolumeName> names) {
+        return names.stream().mapToInt(AnonymousVolumeName::generation).max().orElse(0);
+    }
+}

@@ -1,0 +1,81 @@
+package io.stackctl.plan;
+
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Service;
+import io.stackctl.cluster.Task;
+import io.stackctl.schedule.Place;
+import io.stackctl.schedule.Slots;
+import io.stackctl.spec.AnonymousVolumes;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.volume.VolumeReasons;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BiPredicate;
+import java.util.stream.Stream;
+
+/** Finds the anonymous volumes that go with the tasks that a plan ends. Only their nodes know whether they are empty. */
+final class DiscardedVolumes {
+    private DiscardedVolumes() {}
+
+    static List<DataLoss> changed(ClusterState state, Service live, ServiceSpec wanted) {
+        if (state.tasks()
+                .of(live.id())
+                .values()
+                .allMatch(task -> task.status().anonymousVolumes().isEmpty())) {
+            return List.of();
+        }
+        var surplus =
+                new TreeSet<>(Slots.of(wanted, Place.all(state.tasks().of(live.id())), state.nodes()).surplus().stream()
+                        .map(Place::slot)
+                        .toList());
+        int generation = AnonymousVolumes.generation(wanted);
+        var kept = AnonymousVolumes.paths(wanted);
+        var cause = generation == 0
+                ? "an anonymous volume is not passed on to the next task"
+                : "the anonymous volume is not kept";
+        return losses(
+                state,
+                live,
+                cause,
+                (task, path) -> surplus.contains(task.slot())
+                        || (!wanted.keepsTasksOf(state.spec(task.spec()))
+                                && !(generation == AnonymousVolumes.FIRST && kept.contains(path))));
+    }
+
+    static List<DataLoss> removed(ClusterState state, Service live) {
+        return losses(state, live, "the service is removed with its anonymous volume", (_, _) -> true);
+    }
+
+    private static List<DataLoss> losses(
+            ClusterState state, Service live, String cause, BiPredicate<Task, String> discarded) {
+        if (state.spec(live).mode().job()) {
+            return List.of();
+        }
+        var nodes = new TreeMap<String, SortedSet<String>>();
+        Place.all(state.tasks().of(live.id())).stream()
+                .flatMap(place -> Stream.concat(place.staying().stream(), place.givenUp().stream()))
+                .forEach(task -> task.status().anonymousVolumes().forEach((path, name) -> {
+                    if (AnonymousVolumes.isEngineName(name) && discarded.test(task, path)) {
+                        nodes.computeIfAbsent(path, _ -> new TreeSet<>())
+                                .add(VolumeReasons.name(state, task.node().orElseThrow()));
+                    }
+                }));
+        return nodes.entrySet().stream()
+                .map(path -> new DataLoss(
+                        DataLoss.Kind.DISCARDED,
+                        live.name(),
+                        path.getKey(),
+                        "",
+                        List.copyOf(path.getValue()),
+                        cause,
+                        "stackctl cp " + quoted(live.name() + ":" + path.getKey()) + " ."))
+                .toList();
+    }
+
+    /** An image chooses the path, and the user pastes the command into a shell. */
+    private static String quoted(String argument) {
+        return argument.matches("[A-Za-z0-9_./:-]+") ? argument : "'" + argument.replace("'", "'\\''") + "'";
+    }
+}

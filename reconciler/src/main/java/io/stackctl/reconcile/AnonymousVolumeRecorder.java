@@ -1,0 +1,69 @@
+package io.stackctl.reconcile;
+
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.Service;
+import io.stackctl.cluster.SpecKey;
+import io.stackctl.spec.AnonymousVolumes;
+import io.stackctl.spec.ServiceSpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/*
+ * This is the only place where a spec changes under its key. It changes only service labels, and it amends every stored
+ * spec of the service alike, so that a rollback finds the same volumes and no drift appears.
+ */
+/** Records the {@code VOLUME}s that nodes find in a service's image, so that they are located like named volumes. */
+final class AnonymousVolumeRecorder implements Stage {
+    @Override
+    public void run(Draft draft) {
+        for (var service : draft.services()) {
+            if (!service.removing() && AnonymousVolumes.generation(draft.spec(service)) > 0) {
+                record(draft, service);
+            }
+        }
+    }
+
+    private static void record(Draft draft, Service service) {
+        var current = draft.spec(service);
+        int generation = AnonymousVolumes.generation(current);
+        var specs = new TreeSet<>(List.of(service.spec()));
+        service.previous().ifPresent(version -> specs.add(new SpecKey(service.id(), version)));
+        var paths = new TreeSet<String>();
+        for (var task : draft.state().tasks().of(service.id())) {
+            specs.add(task.spec());
+            var reported = task.status().anonymousVolumes().keySet();
+            if (!reported.isEmpty() && generation(draft.spec(task)) == generation) {
+                paths.addAll(AnonymousVolumes.uncovered(draft.spec(task), reported));
+            }
+        }
+        if (specs.stream()
+                .flatMap(key -> draft.state().specs().get(key).stream())
+                .allMatch(spec -> amended(spec, generation, paths).equals(spec))) {
+            return;
+        }
+        var changes = new ArrayList<Change>();
+        draft.state().specs().forEach((key, spec) -> {
+            if (key.service().equals(service.id())) {
+                var amended = amended(spec, generation, paths);
+                if (!amended.equals(spec)) {
+                    changes.add(new Change.PutSpec(key, amended));
+                }
+            }
+        });
+        draft.put(changes);
+    }
+
+    private static ServiceSpec amended(ServiceSpec spec, int generation, Set<String> paths) {
+        var kept = AnonymousVolumes.generation(spec) > 0
+                ? spec
+                : AnonymousVolumes.kept(spec, AnonymousVolumes.FIRST, List.of());
+        return generation(spec) == generation && !paths.isEmpty() ? AnonymousVolumes.withImagePaths(kept, paths) : kept;
+    }
+
+    /** The first generation takes over the volumes of a spec from before they were kept. */
+    private static int generation(ServiceSpec spec) {
+        return Math.max(AnonymousVolumes.FIRST, AnonymousVolumes.generation(spec));
+    }
+}
