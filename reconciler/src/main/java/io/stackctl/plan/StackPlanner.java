@@ -104,7 +104,8 @@ public final class StackPlanner {
                 Stream.concat(warnings(draft, after, placement).stream(), preDeploys.warnings.stream())
                         .toList(),
                 changes,
-                DataLosses.of(draft));
+                Stream.concat(DataLosses.of(draft).stream(), CopyLosses.of(draft.state(), draft.planned).stream())
+                        .toList());
     }
 
     /**

@@ -98,6 +98,9 @@ public record Demand(
     }
 
     private static int format(ContainerSpec container) {
+        if (ArchiveConfigs.needsSync(container)) {
+            return ArchiveConfigs.SYNC_FORMAT;
+        }
         boolean plain = container.command().hooks().isEmpty()
                 && container.access().deviceRequests().isEmpty()
                 && container.configs().stream().noneMatch(ArchiveConfigs::isArchive);

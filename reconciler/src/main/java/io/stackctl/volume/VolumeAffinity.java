@@ -22,6 +22,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Decides which nodes the volumes of one slot allow. */
 public final class VolumeAffinity {
@@ -142,6 +143,9 @@ public final class VolumeAffinity {
         for (var name : volumes) {
             state.volumes().get(name).ifPresent(volume -> narrow(common, volume::isOn));
         }
+        var specs = Stream.concat(
+                Stream.of(spec), volumes.stream().flatMap(index.users()::pinned).map(VolumeUsers.User::spec));
+        UploadCopies.node(state, index, specs).ifPresent(node -> narrow(common, node::equals));
         return common.isEmpty() || common.size() == state.nodes().size()
                 ? new Nodes.Any()
                 : new Nodes.Preferred(common);

@@ -11,6 +11,7 @@ import io.stackctl.node.docker.ContainerState.Health;
 import io.stackctl.node.docker.EngineDescription;
 import io.stackctl.node.docker.EngineEvent;
 import io.stackctl.node.docker.EngineImages;
+import io.stackctl.node.docker.EngineVolumes;
 import io.stackctl.node.docker.LocalImage;
 import io.stackctl.node.docker.RegistryImage;
 import io.stackctl.node.docker.RegistryLogin;
@@ -42,6 +43,16 @@ final class IdleRuntime implements ContainerRuntime {
     private final Map<String, ContainerDefinition> definitions = new ConcurrentHashMap<>();
     private final MemoryImages stored = new MemoryImages();
     private volatile boolean silent;
+    private volatile Optional<EngineVolumes> volumes = Optional.empty();
+
+    void useVolumes(EngineVolumes supported) {
+        volumes = Optional.of(supported);
+    }
+
+    @Override
+    public Optional<EngineVolumes> volumes() {
+        return volumes;
+    }
 
     MemoryImages stored() {
         return stored;

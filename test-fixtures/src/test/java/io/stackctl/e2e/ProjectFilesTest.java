@@ -1,7 +1,9 @@
 package io.stackctl.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
 
+import io.stackctl.cli.FakeVolumes;
 import io.stackctl.fixtures.Await;
 import io.stackctl.node.docker.ContainerDefinition;
 import io.stackctl.node.docker.ContainerDefinition.FileBind;
@@ -99,6 +101,54 @@ class ProjectFilesTest {
                     "the files are removed",
                     LocalDaemon.LIMIT,
                     () -> Files.notExists(other.source()) && Files.notExists(restored));
+        }
+    }
+
+    private void deploy(LocalDaemon manager, String service, String mount, String constraint) throws IOException {
+        var settings = FAST.replace("deploy: {", "deploy: {placement: {constraints: [" + constraint + "]}, ");
+        var file = write(
+                "compose.yml",
+                "services: {%s: {image: 'app:1', volumes: [%s], %s}}".formatted(service, mount, settings));
+        manager.good("deploy", "--project", "-c", file.toString(), "shop");
+    }
+
+    @Test
+    void aVolumeIsCreatedWithTheCopyThatItReplacesAndKeepsTheFilesOfItsRunningTasks() throws IOException {
+        write("conf/site.conf", "one");
+        var volume = Files.createDirectory(root.resolve("volume"));
+        try (var manager = new LocalDaemon(root, "m");
+                var worker = new LocalDaemon(root, "w")) {
+            manager.engine().useVolumes(new FakeVolumes(() -> root.resolve("unused")));
+            worker.engine().useVolumes(new FakeVolumes(() -> volume));
+            manager.init();
+            worker.join(manager, "worker");
+            // The filler makes the scheduler prefer the other node.
+            deploy(manager, "filler", "", "node.role==worker");
+            deploy(manager, "web", "{type: bind, source: ./conf, target: /conf, x-bind: upload}", "node.role==worker");
+            Files.writeString(upload(worker, "shop_web").source().resolve("own"), "kept");
+
+            deploy(
+                    manager,
+                    "away",
+                    "{type: bind, source: ./conf, target: /conf, x-bind: upload}",
+                    "node.role==manager");
+            var both = write("both.yml", "services: {web: &app {image: 'app:1', volumes: [./conf:/conf]}, away: *app}");
+            assertThat(manager.good("diff", "--project", "-c", both.toString(), "shop"))
+                    .contains("shop_away:/conf: volume shop_dir.conf replaces the tasks' own copies");
+            manager.good("service", "rm", "shop_away");
+
+            deploy(manager, "web", "./conf:/conf", "");
+            assertThat(running(worker, "shop_web")).hasSize(1);
+            assertThat(volume.resolve("own")).hasContent("kept");
+
+            write("conf/site.conf", "two");
+            deploy(manager, "next", "./conf:/conf", "");
+            assertThat(volume.resolve("site.conf")).hasContent("two");
+            manager.good("service", "rm", "shop_next");
+            Await.until(
+                    "the files of the remaining task return",
+                    LocalDaemon.LIMIT,
+                    () -> contentOf(volume.resolve("site.conf").toFile()).equals("one"));
         }
     }
 

@@ -1,8 +1,12 @@
 package io.stackctl.spec.archive;
 
+import io.stackctl.spec.ContainerSpec;
 import io.stackctl.spec.ContentVersion;
 import io.stackctl.spec.FileReference;
+import io.stackctl.spec.MountSpec;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * How a config is marked as an archive. The marks are fields of Docker's API, so they survive {@code docker service update}, and a node
@@ -24,6 +28,12 @@ public final class ArchiveConfigs {
     /** The mode of a reference whose tasks may write to their copy. */
     public static final int WRITABLE = 0644;
 
+    /** The mode of a reference that is not mounted: its files are written to the volume that is mounted at its target. */
+    public static final int SYNCED = 0664;
+
+    /** The log format of the first version that writes archives to volumes, and mounts their subpaths on every engine. */
+    public static final int SYNC_FORMAT = 8;
+
     private ArchiveConfigs() {}
 
     public static boolean isArchive(ContentVersion version) {
@@ -32,6 +42,39 @@ public final class ArchiveConfigs {
 
     public static boolean isArchive(FileReference config) {
         return config.version().filter(ArchiveConfigs::isArchive).isPresent();
+    }
+
+    public static boolean isSynced(FileReference config) {
+        return isArchive(config) && config.mode() == SYNCED;
+    }
+
+    public static boolean hasWritableCopy(ContainerSpec container, String target) {
+        return container.configs().stream()
+                .anyMatch(config -> isArchive(config)
+                        && isWritable(config)
+                        && config.target().equals(target));
+    }
+
+    /** Whether the volume stands for a bound directory. */
+    public static boolean isProjectVolume(MountSpec.Volume volume) {
+        return volume.onNodeDisk() && volume.labels().containsKey(SOURCE_LABEL);
+    }
+
+    public static List<MountSpec.Volume> projectVolumes(ContainerSpec container) {
+        return container.mounts().stream()
+                .flatMap(mount -> mount instanceof MountSpec.Volume volume && isProjectVolume(volume)
+                        ? Stream.of(volume)
+                        : Stream.empty())
+                .toList();
+    }
+
+    /** Whether the container needs {@link #SYNC_FORMAT}. Its references need not be pinned yet. */
+    public static boolean needsSync(ContainerSpec container) {
+        return projectVolumes(container).stream()
+                .anyMatch(volume -> volume.subpath().isPresent()
+                        || container.configs().stream()
+                                .anyMatch(config -> config.mode() == SYNCED
+                                        && config.target().equals(volume.target())));
     }
 
     public static boolean isWritable(FileReference config) {

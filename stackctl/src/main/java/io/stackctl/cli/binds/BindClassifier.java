@@ -31,6 +31,94 @@ final class BindClassifier {
         return outcome;
     }
 
+    /**
+     * What is known about a path whose storage exists.
+     *
+     * @param home the path that the volume stands for: the classified path, or a directory that contains it
+     * @param bound whether the file binds the classified path itself
+     * @param synced whether the volume receives project files today
+     * @param mounted whether tasks mount the classified path from that volume today
+     */
+    record History(BindSource home, boolean bound, boolean synced, boolean mounted) {}
+
+    /** Decides only which files are sent to the volume that already holds the path. The same order applies. */
+    Outcome classify(BindSource source, History history) throws BindProblem {
+        boolean whole = source.path().equals(history.home().path());
+        if (whole && Files.isRegularFile(source.path())) {
+            throw BindProblem.invalid(
+                    "`" + source.name() + "` is a file here, but an earlier deploy made it a volume",
+                    "bind the file with `x-bind: upload`, or delete the volume with `stackctl volume rm`");
+        }
+        var choice = source.choice().filter(value -> history.bound() || value.equals("data"));
+        var outcome = choice.isPresent() ? chosen(source, choice.get()) : existing(source, history, whole);
+        if (whole || choice.equals(Optional.of("data"))) {
+            volumes.add(real(source.path()));
+        }
+        return outcome;
+    }
+
+    private Outcome existing(BindSource source, History history, boolean whole) throws BindProblem {
+        var git = workTree(source);
+        boolean inData = isMissing(history.home()) || isIgnored(history.home(), git);
+        if (isMissing(source)) {
+            boolean needed = !source.created() || PathHints.isNamedLikeFile(source.path());
+            if (needed
+                    && !whole
+                    && !history.mounted()
+                    && !inData
+                    && !isMissingOrEmpty(history.home().path())) {
+                throw missing(source);
+            }
+            return new Outcome.Volume("missing here");
+        }
+        boolean directory = Files.isDirectory(source.path());
+        if (source.origin() == Origin.HOME) {
+            return new Outcome.Volume("as in an earlier deploy");
+        }
+        if (!directory && !source.writable() && !history.mounted() && !inData) {
+            return upload(source);
+        }
+        boolean ignored = isIgnored(source, git);
+        var tree = scan(source, git, directory);
+        if (inData
+                || (directory && (ignored || (tree.isEmpty() && !tree.ignored().isEmpty())))) {
+            if (!inData && !whole && !source.writable() && !history.mounted() && !isMissingOrEmpty(source.path())) {
+                throw BindProblem.unclear(
+                        source.name(),
+                        "git ignores its files, and it is part of the volume for `"
+                                + history.home().name() + "`",
+                        true);
+            }
+            return new Outcome.Volume(ignored ? "ignored by git" : "its contents are ignored by git");
+        }
+        if (tree.isEmpty()) {
+            // An empty archive deletes the project's last files.
+            return history.synced() ? Outcome.Volume.with(tree) : new Outcome.Volume("empty here");
+        }
+        var doubt = directory ? doubt(source, git, tree) : doubtAboutFile(source);
+        if (doubt.isPresent() && whole && history.synced() && history.bound()) {
+            throw BindProblem.unclear(source.name(), doubt.get(), true);
+        }
+        return doubt.isPresent() ? new Outcome.Volume("as in an earlier deploy") : Outcome.Volume.with(tree);
+    }
+
+    /** For a read-only path that stays an upload, whatever this client has there. */
+    Outcome upload(BindSource source) throws BindProblem {
+        if (isMissing(source)) {
+            throw missing(source);
+        }
+        var git = workTree(source);
+        var tree = uploaded(source, git);
+        var doubt = tree.isDirectory() ? doubt(source, git, tree) : Optional.<String>empty();
+        if (doubt.isPresent() || source.origin() == Origin.HOME) {
+            throw BindProblem.unclear(
+                    source.name(),
+                    doubt.orElse("it is in your home directory, outside the project"),
+                    tree.isDirectory());
+        }
+        return new Outcome.Upload(tree);
+    }
+
     private Outcome chosen(BindSource source, String choice) throws BindProblem {
         boolean absolute = source.mounts().stream()
                 .allMatch(mount -> mount.project().orElseThrow().written().startsWith("/"));
@@ -39,18 +127,24 @@ final class BindClassifier {
                     "`x-bind: node` needs an absolute source, not `" + source.name() + "`",
                     "write the path that the node has");
         }
-        if (choice.equals("data") && Files.isRegularFile(source.path())) {
+        if (List.of("data", "sync").contains(choice) && Files.isRegularFile(source.path())) {
             throw BindProblem.invalid(
-                    "`x-bind: data` needs a directory, but `" + source.name() + "` is a file",
+                    "`x-bind: " + choice + "` needs a directory, but `" + source.name() + "` is a file",
                     "bind the directory that contains it");
         }
-        if (choice.equals("upload") && isMissing(source)) {
+        if (choice.equals("sync") && source.origin() == Origin.ABSOLUTE) {
+            throw BindProblem.invalid(
+                    "`x-bind: sync` needs a relative source, not `" + source.name() + "`",
+                    "write the path relative to the compose file");
+        }
+        if (List.of("upload", "sync").contains(choice) && isMissing(source)) {
             throw missing(source);
         }
         return switch (choice) {
             case "node" -> new Outcome.NodePath(true);
             case "data" ->
                 source.origin() == Origin.ABSOLUTE ? new Outcome.NodeDirectory() : new Outcome.Volume("x-bind: data");
+            case "sync" -> Outcome.Volume.with(uploaded(source, workTree(source)));
             default -> new Outcome.Upload(uploaded(source, workTree(source)));
         };
     }
@@ -84,7 +178,7 @@ final class BindClassifier {
         if (doubt.isPresent()) {
             throw BindProblem.unclear(source.name(), doubt.get(), directory);
         }
-        return new Outcome.Upload(tree);
+        return directory && source.writable() ? Outcome.Volume.with(tree) : new Outcome.Upload(tree);
     }
 
     /** A writable directory gets the same outcome on every client, whether or not that client has the path. */
@@ -136,7 +230,7 @@ final class BindClassifier {
         if (targets.stream().allMatch(PathHints::isConfigurationTarget)) {
             return Optional.empty();
         }
-        // Even if Git tracks its files: one committed file must not turn a volume into a temporary copy.
+        // Even if Git tracks its files: one committed file must not cause local data to be uploaded.
         if (PathHints.isNamedLikeData(path)) {
             return Optional.of("it has files, is writable, and is named like a data directory");
         }
@@ -161,7 +255,7 @@ final class BindClassifier {
         var inner = volumes.stream()
                 .filter(volume -> !real(source.path()).startsWith(volume))
                 .toList();
-        return BoundTree.scan(source, new BoundTree.Rules(within, ignores, inner));
+        return BoundTree.scan(source, new BoundTree.Rules(within, ignores, git::tracks, inner));
     }
 
     private static boolean isIgnored(BindSource source, WorkTree git) {

@@ -1,5 +1,6 @@
 package io.stackctl.cli.binds;
 
+import io.stackctl.cli.binds.BindResolver.Resolved;
 import io.stackctl.cli.listing.Sizes;
 import io.stackctl.compose.model.Mount;
 import io.stackctl.template.TerminalText;
@@ -8,24 +9,37 @@ import java.util.stream.Collectors;
 /** Describes the outcome of a bind in one line of the plan. */
 final class BindListing {
     private static final int NAMED = 3;
+    private static final String CARRIED_OVER =
+            "; the writes of current tasks are carried over on the volume's node, and lost on other nodes";
 
     private BindListing() {}
 
-    static String line(String service, Mount mount, BindSource source, Outcome outcome, BindNames names) {
-        var text = switch (outcome) {
-            case Outcome.Upload(var tree) -> upload(tree, mount.readOnly());
-            case Outcome.Volume(var reason) -> "volume " + names.volume(source) + " (" + reason + ")";
+    /** {@code replacesCopies}: whether the current tasks have writable copies of the path. */
+    static String line(String service, Mount mount, Resolved bind, BindNames names, boolean replacesCopies) {
+        var text = switch (bind.outcome()) {
+            case Outcome.Upload(var tree) ->
+                upload(
+                        tree,
+                        mount.readOnly()
+                                ? ""
+                                : "; each task writes to its own copy, which is lost when the task is replaced");
+            case Outcome.Volume(var reason, var files) ->
+                bind.subpath().map(path -> path + " in ").orElse("") + "volume " + names.volume(bind.home()) + " ("
+                        + reason + ")"
+                        + files.map(tree -> "; " + upload(tree, "")).orElse("")
+                        + (replacesCopies ? CARRIED_OVER : "");
             case Outcome.NodeDirectory() -> "data directory on the node, created if missing; tasks stay with it";
             case Outcome.NodePath _ -> "path on the node";
         };
-        return TerminalText.singleLine("Bind " + source.name() + " -> " + service + ":" + mount.target() + ": " + text);
+        return TerminalText.singleLine(
+                "Bind " + bind.source().name() + " -> " + service + ":" + mount.target() + ": " + text);
     }
 
-    private static String upload(BoundTree tree, boolean readOnly) {
+    private static String upload(BoundTree tree, String note) {
         int count = tree.files().size();
         var ignored = tree.ignored();
         return "uploaded (" + count + (count == 1 ? " file, " : " files, ") + Sizes.binary(tree.bytes(), 1) + ")"
-                + (readOnly ? "" : "; each task writes to its own copy, which is lost when the task is replaced")
+                + note
                 + (ignored.isEmpty()
                         ? ""
                         : "; ignored by git and left out: "

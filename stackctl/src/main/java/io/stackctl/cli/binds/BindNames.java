@@ -2,6 +2,7 @@ package io.stackctl.cli.binds;
 
 import io.stackctl.wire.ArchiveCodec;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Derives object names from bound paths. Volumes are found by these names in every later deploy, so they must never change. */
@@ -18,7 +19,19 @@ record BindNames(String stack) {
     }
 
     String volume(BindSource source) {
-        return stack + "_dir." + encoded(source.name().replaceFirst("^\\./", ""), LONGEST);
+        return volume(source.name());
+    }
+
+    String volume(String path) {
+        return stack + "_dir." + encoded(path.replaceFirst("^\\./", ""), LONGEST);
+    }
+
+    /** The inverse of {@link #volume}, for a name without a digest. */
+    Optional<String> path(String volume) {
+        var prefix = stack + "_dir.";
+        return volume.startsWith(prefix) && !volume.matches(".*[-.][0-9a-f]{" + DIGEST_DIGITS + "}")
+                ? Optional.of("./" + volume.substring(prefix.length()).replace('.', '/'))
+                : Optional.empty();
     }
 
     static String directory(BindSource source) {

@@ -28,7 +28,7 @@ final class BindProblem extends Exception {
                 Code.UNCLEAR_BIND,
                 "cannot tell whether `" + source + "` should be uploaded: " + reason,
                 directory
-                        ? "use the long syntax with `x-bind: upload` to send its files, or `x-bind: data` to start with an empty volume"
+                        ? "use the long syntax with `x-bind: sync` to send its files and keep what tasks write, `x-bind: upload` to only send them, or `x-bind: data` to start with an empty volume"
                         : "use the long syntax with `x-bind: upload` to send it, or bind its directory with `x-bind: data` to keep what tasks write");
     }
 

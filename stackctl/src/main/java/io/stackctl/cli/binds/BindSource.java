@@ -40,6 +40,17 @@ record BindSource(Path path, String name, Origin origin, List<Mount> mounts) {
         return other.path.startsWith(path) && !other.path.equals(path);
     }
 
+    BindSource withMounts(List<Mount> others) {
+        return new BindSource(path, name, origin, others);
+    }
+
+    /** Whether any mount has this value of {@code x-bind}. */
+    boolean isChosen(String value) {
+        return mounts.stream()
+                .flatMap(mount -> mount.project().flatMap(Mount.ProjectBind::choice).stream())
+                .anyMatch(choice -> choice.value().equals(value));
+    }
+
     /** The value of {@code x-bind}. */
     Optional<String> choice() throws BindProblem {
         var choices = mounts.stream()

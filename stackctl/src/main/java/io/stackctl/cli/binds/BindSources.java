@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -29,6 +30,24 @@ record BindSources(Path directory, Path real) {
         return sources;
     }
 
+    /** The source that has this name, without mounts. Only a bound path tells where the home directory is. */
+    Optional<BindSource> named(String name, List<BindSource> bound) {
+        if (!isPath("/" + name) || name.startsWith("/")) {
+            return Optional.empty();
+        }
+        if (!name.startsWith("~")) {
+            return Optional.of(
+                    new BindSource(path(directory.resolve(name).toString()), name, Origin.PROJECT, List.of()));
+        }
+        return bound.stream()
+                .filter(source -> source.origin() == Origin.HOME)
+                .findFirst()
+                .map(source -> source.path()
+                        .resolve(Path.of(source.name()).relativize(Path.of(name)))
+                        .normalize())
+                .map(path -> new BindSource(path, name, Origin.HOME, List.of()));
+    }
+
     static String source(Mount mount) {
         return mount.source().orElseThrow().value();
     }
@@ -41,7 +60,16 @@ record BindSources(Path directory, Path real) {
     /** Links above the project directory are resolved, so that its paths compare with the targets of links inside it. */
     Path path(String source) {
         var path = Path.of(source).normalize();
-        return path.startsWith(directory) ? real.resolve(directory.relativize(path)) : path;
+        if (path.startsWith(directory)) {
+            return real.resolve(directory.relativize(path));
+        }
+        // The shell's $PWD keeps the links through which the project directory was entered.
+        for (var above = path; above != null && real.getNameCount() > 0; above = above.getParent()) {
+            if (BindClassifier.real(above).equals(real)) {
+                return real.resolve(above.relativize(path));
+            }
+        }
+        return path;
     }
 
     private BindSource source(Path path, List<Mount> mounts, Path root) {

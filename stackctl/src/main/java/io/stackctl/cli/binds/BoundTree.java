@@ -20,6 +20,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /** The files of a bound path that would be uploaded. Their contents are read only when they are packed. */
 final class BoundTree {
@@ -30,6 +31,8 @@ final class BoundTree {
 
     /** Permissions and the sticky bit. Nodes would ignore set-user-ID and set-group-ID bits. */
     private static final int MODE_BITS = 01777;
+
+    private static final int SHARED_WRITE_BITS = 0022;
 
     private static final int MOUNT_POINT_MODE = 0755;
 
@@ -49,7 +52,7 @@ final class BoundTree {
      * @param within the real directories that links may lead to
      * @param volumes directories whose contents are data
      */
-    record Rules(List<Path> within, Predicate<Path> ignores, Collection<Path> volumes) {}
+    record Rules(List<Path> within, Predicate<Path> ignores, Predicate<Path> tracks, Collection<Path> volumes) {}
 
     /** A packed tree. */
     record Archive(Manifest manifest, Bytes content) {}
@@ -67,6 +70,38 @@ final class BoundTree {
             throw tree.unreadable(ArchiveEntry.ROOT, failure);
         }
         return tree;
+    }
+
+    /** Combines the trees of paths in one directory. Outer paths come first. */
+    static BoundTree union(BindSource directory, List<BoundTree> trees) {
+        var union = new BoundTree(directory, trees.getFirst().rules);
+        for (var tree : trees) {
+            var place = Path.of(ArchiveEntry.ROOT);
+            for (var part : directory.path().relativize(tree.source.path())) {
+                if (!(union.entries.get(place.toString()) instanceof ArchiveEntry.Directory)) {
+                    union.entries.put(place.toString(), new ArchiveEntry.Directory(place.toString(), MOUNT_POINT_MODE));
+                }
+                place = place.resolve(part);
+            }
+            union.addAll(place.toString(), tree);
+        }
+        union.bytes = union.files.values().stream()
+                .mapToLong(file -> file.toFile().length())
+                .sum();
+        return union;
+    }
+
+    private void addAll(String place, BoundTree tree) {
+        UnaryOperator<String> moved = name -> place + name.substring(ArchiveEntry.ROOT.length());
+        tree.entries.forEach((name, entry) -> entries.put(
+                moved.apply(name),
+                switch (entry) {
+                    case ArchiveEntry.Directory directory ->
+                        new ArchiveEntry.Directory(moved.apply(name), directory.mode());
+                    case ArchiveEntry.Link link -> new ArchiveEntry.Link(moved.apply(name), link.target());
+                    case ArchiveEntry.Regular file -> throw new IllegalStateException("not packed yet: " + file.path());
+                }));
+        tree.files.forEach((name, file) -> files.put(moved.apply(name), file));
     }
 
     /** {@code keepsLinks} is false below a link that was replaced with its target, where relative links would mean something else. */
@@ -228,8 +263,10 @@ final class BoundTree {
         return new ArchiveEntry.Regular(path, mode, content.length, ArchiveCodec.digest(content));
     }
 
-    private static int mode(Path path) throws IOException {
-        return (int) Files.getAttribute(path, "unix:mode", LinkOption.NOFOLLOW_LINKS) & MODE_BITS;
+    /** Git does not record write permissions, so those of a tracked path only reflect the checkout's umask. */
+    private int mode(Path path) throws IOException {
+        int mode = (int) Files.getAttribute(path, "unix:mode", LinkOption.NOFOLLOW_LINKS) & MODE_BITS;
+        return rules.tracks().test(path) ? mode & ~SHARED_WRITE_BITS : mode;
     }
 
     private String shown(String name) {

@@ -1,12 +1,22 @@
 package io.stackctl.cli.binds;
 
+import java.util.Optional;
+
 /** What becomes of a bound path. */
 sealed interface Outcome {
     /** The files become part of the revision. */
     record Upload(BoundTree tree) implements Outcome {}
 
-    /** A local volume replaces the directory. */
-    record Volume(String reason) implements Outcome {}
+    /** A local volume replaces the directory. {@code files} become part of the revision, and are written to the volume. */
+    record Volume(String reason, Optional<BoundTree> files) implements Outcome {
+        Volume(String reason) {
+            this(reason, Optional.empty());
+        }
+
+        static Volume with(BoundTree files) {
+            return new Volume("keeps what tasks write", Optional.of(files));
+        }
+    }
 
     /** The directory is created on a node, and its tasks stay on that node. */
     record NodeDirectory() implements Outcome {}

@@ -1,6 +1,6 @@
 package io.stackctl.cli.binds;
 
-import io.stackctl.cli.binds.ServiceBinds.Resolved;
+import io.stackctl.cli.binds.BindResolver.Resolved;
 import io.stackctl.cluster.Bytes;
 import io.stackctl.compose.model.ComposeFile;
 import io.stackctl.compose.model.Mount;
@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** Rewrites a stack so that the binds of its project work on nodes that do not have the project's directory. */
 public final class ProjectBinds {
@@ -32,6 +33,7 @@ public final class ProjectBinds {
     private final StackSpec stack;
     private final BindSources paths;
     private final BindNames names;
+    private final DeployedBinds deployed;
     private final Diagnostics.Collector diagnostics = new Diagnostics.Collector();
     private final TreeMap<Path, Resolved> resolved = new TreeMap<>();
     private final TreeMap<String, Bytes> archives = new TreeMap<>();
@@ -49,7 +51,8 @@ public final class ProjectBinds {
             List<String> listing,
             Diagnostics diagnostics) {}
 
-    private ProjectBinds(ComposeFile file, StackSpec stack, Path directory) {
+    private ProjectBinds(ComposeFile file, StackSpec stack, Path directory, DeployedBinds deployed) {
+        this.deployed = deployed;
         this.file = file;
         this.stack = stack;
         this.paths = new BindSources(directory, BindClassifier.real(directory));
@@ -62,31 +65,49 @@ public final class ProjectBinds {
      * @param stack the conversion of the file
      * @param directory the directory of the first compose file
      */
+    public static Result resolve(ComposeFile file, StackSpec stack, Path directory, DeployedBinds deployed) {
+        return hasBinds(file)
+                ? new ProjectBinds(file, stack, directory.toAbsolutePath().normalize(), deployed).resolve()
+                : new Result(Optional.of(stack), new TreeMap<>(), List.of(), Diagnostics.none());
+    }
+
+    /** Resolves the binds as for a first deploy. */
     public static Result resolve(ComposeFile file, StackSpec stack, Path directory) {
-        boolean any = file.services().values().stream()
+        return resolve(file, stack, directory, DeployedBinds.NONE);
+    }
+
+    public static boolean hasBinds(ComposeFile file) {
+        return file.services().values().stream()
                 .anyMatch(service -> service.mounts().stream()
                         .anyMatch(mount -> mount.project().isPresent()));
-        return any
-                ? new ProjectBinds(file, stack, directory.toAbsolutePath().normalize()).resolve()
-                : new Result(Optional.of(stack), new TreeMap<>(), List.of(), Diagnostics.none());
     }
 
     private Result resolve() {
         var project = WorkTree.around(paths.real());
-        var classifier = new BindClassifier(project);
-        for (var source : paths.of(file, project.root())) {
-            try {
-                var outcome = classifier.classify(source);
-                check(source, outcome);
-                resolved.put(source.path(), new Resolved(source, outcome));
-            } catch (BindProblem problem) {
-                diagnostics.add(problem.at(source.span()));
+        var resolver = new BindResolver(paths, names, deployed, project);
+        resolved.putAll(resolver.resolve(paths.of(file, project.root()), diagnostics));
+        var syncedOwners = new TreeMap<Path, String>();
+        for (var bind : resolved.values()) {
+            bind.syncedFiles().ifPresent(_ -> syncedOwners.put(bind.home().path(), ""));
+        }
+        for (var bind : resolved.values()) {
+            boolean synced = syncedOwners.containsKey(bind.home().path());
+            if (bind.outcome() instanceof Outcome.Volume(var reason, var files) && files.isEmpty()) {
+                if (!synced && !resolver.hasVolume(bind.home())) {
+                    checkInnerVolumes(bind.source());
+                }
+                if (!synced || bind.subpath().isEmpty()) {
+                    warnOfLocalFiles(bind, reason);
+                }
             }
         }
         var mountPoints = new TreeMap<Path, Map<String, Boolean>>();
-        var services = stack.services().stream()
-                .map(spec -> new ServiceBinds(spec, declared(spec), paths, resolved, names).rewrite(mountPoints))
+        var binds = stack.services().stream()
+                .map(spec -> new ServiceBinds(spec, declared(spec), paths, resolved, names, syncedOwners))
                 .toList();
+        binds.forEach(ServiceBinds::claimSyncedFiles);
+        var services =
+                binds.stream().map(service -> service.rewrite(mountPoints)).toList();
         var rewritten = stack.withServices(services).withContents(stack.secrets(), configs(mountPoints));
         return new Result(
                 Optional.of(rewritten).filter(_ -> !diagnostics.hasErrors()),
@@ -95,27 +116,28 @@ public final class ProjectBinds {
                 diagnostics.toDiagnostics());
     }
 
-    private void check(BindSource source, Outcome outcome) throws BindProblem {
-        if (!(outcome instanceof Outcome.Volume(var reason))) {
-            return;
-        }
-        if (source.choice().isEmpty() && !BindClassifier.isMissingOrEmpty(source.path())) {
+    private void warnOfLocalFiles(Resolved bind, String reason) {
+        var source = bind.source();
+        if (!source.isChosen("data") && !BindClassifier.isMissingOrEmpty(source.path())) {
             diagnostics.add(Diagnostic.at(
                             source.span(),
                             Code.FILES_NOT_UPLOADED,
                             "the files in `" + source.name() + "` are not uploaded; it becomes the volume "
-                                    + names.volume(source) + " (" + reason + ")")
-                    .withLabel("to upload them, add `:ro` or `x-bind: upload`; `x-bind: data` removes this warning"));
+                                    + names.volume(bind.home()) + " (" + reason + ")")
+                    .withLabel("to send them to the volume, add `x-bind: sync`; `x-bind: data` removes this warning"));
         }
-        var inner = resolved.values().stream()
+    }
+
+    private void checkInnerVolumes(BindSource source) {
+        resolved.values().stream()
                 .filter(other -> other.outcome() instanceof Outcome.Volume && source.contains(other.source()))
-                .findFirst();
-        if (inner.isPresent() && !source.writable()) {
-            throw BindProblem.invalid(
-                    "`" + source.name() + "` is read-only, so the volume for `"
-                            + inner.get().source().name() + "` cannot be mounted inside it",
-                    "bind `" + inner.get().source().name() + "` itself, or remove `:ro`");
-        }
+                .filter(_ -> !source.writable())
+                .findFirst()
+                .map(inner -> BindProblem.invalid(
+                        "`" + source.name() + "` is read-only, so the volume for `"
+                                + inner.source().name() + "` cannot be mounted inside it",
+                        "bind `" + inner.source().name() + "` itself, or remove `:ro`"))
+                .ifPresent(problem -> diagnostics.add(problem.at(source.span())));
     }
 
     private List<Mount> declared(ServiceSpec spec) {
@@ -125,12 +147,16 @@ public final class ProjectBinds {
 
     private List<ConfigSpec> configs(Map<Path, Map<String, Boolean>> mountPoints) {
         var configs = new ArrayList<>(stack.configs());
+        var packed = new TreeSet<Path>();
         for (var bind : resolved.values()) {
-            if (bind.outcome() instanceof Outcome.Upload(var tree) && !diagnostics.hasErrors()) {
+            var tree = files(bind);
+            if (tree.isPresent()
+                    && !diagnostics.hasErrors()
+                    && packed.add(bind.home().path())) {
                 try {
                     configs.add(config(
-                            bind.source(),
-                            tree.pack(mountPoints.getOrDefault(bind.source().path(), Map.of()))));
+                            bind.home(),
+                            tree.get().pack(mountPoints.getOrDefault(bind.home().path(), Map.of()))));
                 } catch (BindProblem problem) {
                     diagnostics.add(problem.at(bind.source().span()));
                 }
@@ -138,6 +164,18 @@ public final class ProjectBinds {
         }
         configs.sort(Comparator.comparing(ConfigSpec::name));
         return configs;
+    }
+
+    /** A volume has one archive, with the files of all bound paths in it. */
+    private Optional<BoundTree> files(Resolved bind) {
+        if (bind.outcome() instanceof Outcome.Upload(var tree)) {
+            return Optional.of(tree);
+        }
+        var parts = resolved.values().stream()
+                .filter(other -> other.home().path().equals(bind.home().path()))
+                .flatMap(other -> other.syncedFiles().stream())
+                .toList();
+        return bind.syncedFiles().map(_ -> BoundTree.union(bind.home(), parts));
     }
 
     private ConfigSpec config(BindSource source, BoundTree.Archive archive) throws BindProblem {
@@ -168,8 +206,12 @@ public final class ProjectBinds {
             for (var mount : declared.mounts()) {
                 if (mount.project().isPresent() && BindSources.isPath(BindSources.source(mount))) {
                     Optional.ofNullable(resolved.get(paths.path(BindSources.source(mount))))
-                            .ifPresent(bind ->
-                                    lines.add(BindListing.line(service, mount, bind.source(), bind.outcome(), names)));
+                            .ifPresent(bind -> lines.add(BindListing.line(
+                                    service,
+                                    mount,
+                                    bind,
+                                    names,
+                                    deployed.hasWritableCopies(names.config(bind.source())))));
                 }
             }
         });

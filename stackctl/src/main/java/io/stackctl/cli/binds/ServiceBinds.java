@@ -1,5 +1,6 @@
 package io.stackctl.cli.binds;
 
+import io.stackctl.cli.binds.BindResolver.Resolved;
 import io.stackctl.compose.model.Located;
 import io.stackctl.compose.model.Mount;
 import io.stackctl.spec.DataDirectory;
@@ -32,7 +33,8 @@ final class ServiceBinds {
     /** The target of every mount, and whether it is a directory. */
     private final TreeMap<Path, Boolean> targets = new TreeMap<>();
 
-    record Resolved(BindSource source, Outcome outcome) {}
+    /** The owner of the project's files in each volume that has any, by the volume's path. All services must agree on it. */
+    private final Map<Path, String> syncedOwners;
 
     /** {@code declared} are the service's mounts in the compose file. */
     ServiceBinds(
@@ -40,7 +42,9 @@ final class ServiceBinds {
             List<Mount> declared,
             BindSources paths,
             SortedMap<Path, Resolved> resolved,
-            BindNames names) {
+            BindNames names,
+            Map<Path, String> syncedOwners) {
+        this.syncedOwners = syncedOwners;
         this.spec = spec;
         this.declared = declared;
         this.paths = paths;
@@ -61,6 +65,9 @@ final class ServiceBinds {
     }
 
     private static boolean isDirectory(Resolved bind) {
+        if (bind.outcome() instanceof Outcome.Volume) {
+            return bind.syncedFiles().map(BoundTree::isDirectory).orElse(true);
+        }
         return bind.outcome() instanceof Outcome.Upload(var tree)
                 ? tree.isDirectory()
                 : !(bind.outcome() instanceof Outcome.NodePath
@@ -79,6 +86,23 @@ final class ServiceBinds {
         return Path.of(mount.target()).normalize();
     }
 
+    /** The first writer with a user other than root owns a volume's project files. Call this for every service before {@link #rewrite}. */
+    void claimSyncedFiles() {
+        for (var mount : spec.container().mounts()) {
+            find(mount)
+                    .filter(_ -> !mount.readOnly()
+                            && !number(owner(mount).split(":", -1)[0]).equals(Defaults.FILE_OWNER))
+                    .ifPresent(bind -> volumesOf(bind).forEach(home -> syncedOwners.replace(home, "", owner(mount))));
+        }
+    }
+
+    private List<Path> volumesOf(Resolved bind) {
+        return resolved.values().stream()
+                .filter(other -> other.source().path().startsWith(bind.source().path()))
+                .map(other -> other.home().path())
+                .toList();
+    }
+
     /** {@code mountPoints} receives the paths that each read-only upload must contain, as {@link BoundTree#pack} takes them. */
     ServiceSpec rewrite(Map<Path, Map<String, Boolean>> mountPoints) {
         for (var mount : spec.container().mounts()) {
@@ -86,11 +110,19 @@ final class ServiceBinds {
         }
         for (var mount : spec.container().mounts()) {
             find(mount)
-                    .filter(bind -> mount.readOnly() && bind.outcome() instanceof Outcome.Upload)
+                    .filter(bind -> mount.readOnly()
+                            && (bind.outcome() instanceof Outcome.Upload
+                                    || syncedOwners.containsKey(bind.home().path())))
                     .ifPresent(bind -> below(target(mount))
                             .forEach((inner, directory) -> mountPoints
-                                    .computeIfAbsent(bind.source().path(), _ -> new TreeMap<>())
-                                    .put("./" + target(mount).relativize(inner), directory)));
+                                    .computeIfAbsent(bind.home().path(), _ -> new TreeMap<>())
+                                    .put(
+                                            "./"
+                                                    + bind.subpath()
+                                                            .map(path -> path + "/")
+                                                            .orElse("")
+                                                    + target(mount).relativize(inner),
+                                            directory)));
         }
         configs.sort(Comparator.comparing(FileReference::name).thenComparing(FileReference::target));
         var container = spec.container();
@@ -107,12 +139,13 @@ final class ServiceBinds {
     private void replace(MountSpec.Bind mount, Resolved bind) {
         switch (bind.outcome()) {
             case Outcome.Upload _ -> {
-                configs.add(reference(mount, bind.source()));
-                addInnerVolumes(mount, bind.source());
+                int mode = mount.readOnly() ? ArchiveConfigs.READ_ONLY : ArchiveConfigs.WRITABLE;
+                configs.add(reference(bind.source(), mount.target(), owner(mount), mode));
+                addInnerVolumes(mount, bind);
             }
             case Outcome.Volume _ -> {
-                mounts.add(volume(bind.source(), mount.target(), mount.readOnly()));
-                addInnerVolumes(mount, bind.source());
+                addVolume(bind, mount.target(), mount.readOnly());
+                addInnerVolumes(mount, bind);
             }
             case Outcome.NodeDirectory() -> addNodePath(mount, bind.source(), true);
             case Outcome.NodePath(boolean create) -> addNodePath(mount, bind.source(), create && mount.createSource());
@@ -120,18 +153,30 @@ final class ServiceBinds {
     }
 
     /** A bind of {@code .} shows what other services write to {@code ./data}, so the volume is mounted there too. */
-    private void addInnerVolumes(MountSpec.Bind mount, BindSource outer) {
+    private void addInnerVolumes(MountSpec.Bind mount, Resolved bind) {
+        var outer = bind.source();
         var own = new ArrayList<>(below(target(mount)).keySet());
         for (var inner : resolved.values()) {
-            if (inner.outcome() instanceof Outcome.Volume && outer.contains(inner.source())) {
+            if (inner.outcome() instanceof Outcome.Volume
+                    && outer.contains(inner.source())
+                    && !isShownByOuter(inner, bind)) {
                 var target = target(mount)
                         .resolve(outer.path().relativize(inner.source().path()));
                 if (own.stream().noneMatch(target::startsWith)) {
-                    mounts.add(volume(inner.source(), target.toString(), mount.readOnly()));
+                    addVolume(inner, target.toString(), mount.readOnly());
                     targets.put(target, true);
                 }
             }
         }
+    }
+
+    /** Whether the bind, or a volume that is mounted inside it, is a larger part of the inner path's volume. */
+    private boolean isShownByOuter(Resolved inner, Resolved bind) {
+        return resolved.values().stream()
+                .anyMatch(other -> other.outcome() instanceof Outcome.Volume
+                        && other.source().contains(inner.source())
+                        && other.source().path().startsWith(bind.source().path())
+                        && other.home().path().equals(inner.home().path()));
     }
 
     /** A path in a data directory ties the service to the same node. */
@@ -149,8 +194,13 @@ final class ServiceBinds {
         mounts.add(new MountSpec.Bind(path, mount.target(), mount.readOnly(), mount.propagation(), create));
     }
 
-    /** The engine initializes the volume from the image, which gives it the owner that the program expects. */
-    private MountSpec volume(BindSource source, String target, boolean readOnly) {
+    /** The engine initializes a volume without project files from the image, which gives it the owner that the program expects. */
+    private void addVolume(Resolved bind, String target, boolean readOnly) {
+        var source = bind.home();
+        var owner = syncedOwners.get(source.path());
+        if (owner != null) {
+            configs.add(reference(source, target, owner, ArchiveConfigs.SYNCED));
+        }
         var volumeLabels = new TreeMap<>(Map.of(
                 Namespace.LABEL,
                 names.stack(),
@@ -158,32 +208,35 @@ final class ServiceBinds {
                 source.name(),
                 MountSpec.Volume.SHARED_LABEL,
                 "true"));
-        return new MountSpec.Volume(
+        mounts.add(new MountSpec.Volume(
                 Optional.of(names.volume(source)),
                 target,
                 readOnly,
-                false,
-                Optional.empty(),
+                bind.syncedFiles().isPresent() || bind.subpath().isPresent(),
+                bind.subpath(),
                 volumeLabels,
-                Optional.empty());
+                Optional.empty()));
     }
 
-    private FileReference reference(MountSpec.Bind mount, BindSource source) {
-        var owner = declared.stream()
+    private String owner(MountSpec mount) {
+        return declared.stream()
                 .filter(other -> other.target().equals(mount.target()))
                 .flatMap(other -> other.project().flatMap(Mount.ProjectBind::owner).stream())
                 .map(Located::value)
                 .findFirst()
                 .or(() -> spec.container().command().user())
-                .orElse("")
-                .split(":", -1);
+                .orElse("");
+    }
+
+    private FileReference reference(BindSource source, String target, String ids, int mode) {
+        var owner = ids.split(":", -1);
         return new FileReference(
                 names.config(source),
                 Optional.empty(),
-                mount.target(),
+                target,
                 number(owner[0]),
                 number(owner.length > 1 ? owner[1] : ""),
-                mount.readOnly() ? ArchiveConfigs.READ_ONLY : ArchiveConfigs.WRITABLE);
+                mode);
     }
 
     /** Only the image could resolve a user name. */

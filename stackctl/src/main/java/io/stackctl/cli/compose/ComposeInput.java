@@ -1,5 +1,6 @@
 package io.stackctl.cli.compose;
 
+import io.stackctl.cli.binds.DeployedBinds;
 import io.stackctl.cli.binds.ProjectBinds;
 import io.stackctl.cli.command.CommandContext;
 import io.stackctl.cli.command.CommandException;
@@ -45,6 +46,7 @@ final class ComposeInput {
     private final LocalFiles files;
     private final Reading reading;
     private final List<Diagnostic> notes = new ArrayList<>();
+    private final List<String> checkedBinds = new ArrayList<>();
 
     ComposeInput(CommandContext context, ComposeFileOption option, Reading reading) {
         this(context, option, reading, Optional.empty());
@@ -119,9 +121,18 @@ final class ComposeInput {
         var converted = StackConverter.convert(stack, file, files, reading);
         return converted
                 .stack()
-                .map(spec -> ProjectBinds.resolve(file, spec, directory()).diagnostics())
+                .map(spec -> {
+                    var binds = ProjectBinds.resolve(file, spec, directory());
+                    checkedBinds.addAll(binds.listing());
+                    return binds.diagnostics();
+                })
                 .map(converted.diagnostics()::and)
                 .orElse(converted.diagnostics());
+    }
+
+    /** After {@link #check}, a line for what each bind would become in a first deploy. */
+    List<String> checkedBinds() {
+        return checkedBinds;
     }
 
     /** The base of relative paths. For standard input, it is the working directory. */
@@ -133,8 +144,8 @@ final class ComposeInput {
     }
 
     /** Replaces the binds of a project with what the nodes can mount. */
-    ProjectBinds.Result binds(ComposeFile file, StackSpec spec) throws CommandException {
-        var binds = ProjectBinds.resolve(file, spec, directory());
+    ProjectBinds.Result binds(ComposeFile file, StackSpec spec, DeployedBinds deployed) throws CommandException {
+        var binds = ProjectBinds.resolve(file, spec, directory(), deployed);
         sound(binds.stack(), binds.diagnostics());
         return binds;
     }

@@ -1,5 +1,7 @@
 package io.stackctl.cli.compose;
 
+import io.stackctl.cli.binds.DeployedBinds;
+import io.stackctl.cli.binds.ProjectBinds;
 import io.stackctl.cli.build.ProjectImages;
 import io.stackctl.cli.ci.SourceLocation;
 import io.stackctl.cli.client.ClusterClient;
@@ -18,6 +20,7 @@ import io.stackctl.spec.StackSpec;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -70,7 +73,7 @@ public final class StackInput {
 
     public Requests.Deploy question(
             CommandContext context, String stack, boolean allowPending, String message, Requests.DeploySettings conduct)
-            throws CommandException, InterruptedException {
+            throws CommandException, ClusterException, InterruptedException {
         StackNames.check(stack);
         var resolve = resolveImage();
         var reading = build && project.chosen() == Reading.OURS ? Reading.OURS_WITH_BUILDS : project.chosen();
@@ -81,7 +84,8 @@ public final class StackInput {
         locator = Optional.of(new ViolationLocator(stack, file.tree()));
         var converted = files.converted(stack, file);
         nowHonoured.addAll(files.nowHonoured());
-        var binds = files.binds(file, converted.stack().orElseThrow());
+        var deployed = ProjectBinds.hasBinds(file) ? deployedBinds(context, stack) : DeployedBinds.NONE;
+        var binds = files.binds(file, converted.stack().orElseThrow(), deployed);
         nowHonoured.addAll(binds.listing());
         var spec = binds.stack().orElseThrow();
         var configs = contents(converted.configs());
@@ -98,6 +102,27 @@ public final class StackInput {
                 GitRevision.of(Path.of(files.names().getFirst())),
                 registryAuth ? RegistryCredentials.of(context, images(spec)) : new TreeMap<>(),
                 conduct);
+    }
+
+    private static DeployedBinds deployedBinds(CommandContext context, String stack)
+            throws CommandException, ClusterException, InterruptedException {
+        try (var client = context.connect()) {
+            var volumes = new TreeMap<String, Map<String, String>>();
+            for (var volume : client.volumes().list(List.of(), false).volumes()) {
+                var labels = new TreeMap<String, String>();
+                volume.copies().forEach(copy -> labels.putAll(copy.labels()));
+                volumes.put(volume.name(), labels);
+            }
+            try {
+                return new DeployedBinds(
+                        volumes, client.revisions().describe(stack).services());
+            } catch (ClusterException failure) {
+                if (failure.reason() != ClusterException.Reason.NOT_FOUND) {
+                    throw failure;
+                }
+                return new DeployedBinds(volumes, List.of());
+            }
+        }
     }
 
     /** Builds as if {@code --build} had been given. */

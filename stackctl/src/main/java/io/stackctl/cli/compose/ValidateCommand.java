@@ -63,10 +63,12 @@ public final class ValidateCommand implements Callable<Integer> {
             StackNames.check(stack);
         }
         Optional<String> name = Optional.of(stack).filter(given -> !given.isEmpty());
-        Diagnostics found = new ComposeInput(context, compose, project.chosen(reading), name).check(name);
+        var input = new ComposeInput(context, compose, project.chosen(reading), name);
+        Diagnostics found = input.check(name);
         DiagnosticAnnotations.tell(context, found);
         switch (output) {
             case "text" -> {
+                input.checkedBinds().forEach(context::tell);
                 if (!found.all().isEmpty()) {
                     var printer = new DiagnosticPrinter(context.colour() ? Palette.ANSI : Palette.PLAIN);
                     context.tellInColour(printer.print(found).stripTrailing());

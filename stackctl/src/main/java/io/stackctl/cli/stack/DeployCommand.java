@@ -147,10 +147,11 @@ public final class DeployCommand implements Callable<Integer> {
         }
     }
 
-    private Requests.Deploy question(Requests.DeploySettings conduct) throws CommandException, InterruptedException {
+    private Requests.Deploy question(Requests.DeploySettings conduct)
+            throws CommandException, ClusterException, InterruptedException {
         try {
             return input.question(context, stack, allowPending || wait.detach, message, conduct);
-        } catch (CommandException refused) {
+        } catch (CommandException | ClusterException refused) {
             var silent = ProgressPrinters.quiet(context.terminal().err(), stack);
             report.around(context, silent, stack, List.of()).over(Optional.ofNullable(refused.getMessage()));
             throw refused;

@@ -78,6 +78,8 @@ class ProjectBindsTest {
             app/a app/.env | .env | ./app:/app | left out: ./app/.env
             ../conf/a | | ../conf:/conf:ro | uploaded
             data/x | | {type: bind, source: ./data, target: /data, x-bind: upload} | uploaded
+            conf/a | | ./conf:/etc/app | volume shop_dir.conf (keeps what tasks write); uploaded (1 file
+            data/x | | {type: bind, source: ./data, target: /data, x-bind: sync} | volume shop_dir.data (keeps what tasks write)
             data/x | | {type: bind, source: ./data, target: /data, x-bind: data} | volume shop_dir.data (x-bind: data)
             | | /var/run/docker.sock:/var/run/docker.sock | path on the node
             | | /:/host | path on the node
@@ -170,10 +172,33 @@ class ProjectBindsTest {
     }
 
     @Test
+    void theUmaskOfACheckoutDoesNotChangeTheArchive() throws Exception {
+        project.write("conf/a", "1");
+        project.run("git", "init", "-q");
+        project.run("git", "add", "conf");
+        project.run("chmod", "-R", "go-w", "conf");
+        var first = project.resolve("./conf:/conf:ro");
+
+        project.run("chmod", "-R", "go+w", "conf");
+
+        assertThat(project.resolve("./conf:/conf:ro")).isEqualTo(first);
+    }
+
+    @Test
+    void aPathThroughALinkToTheProjectIsPartOfIt() throws IOException {
+        project.write("conf/a", "1");
+        var link = Files.createSymbolicLink(root.resolve("current"), project.directory());
+
+        assertThat(project.resolve(link + "/conf:/conf:ro").stack())
+                .isEqualTo(project.resolve("./conf:/conf:ro").stack());
+    }
+
+    @Test
     void anUploadIsAConfigThatKeepsTheMountsAccessAndOwner() throws IOException {
         project.write("conf/a", "1");
 
-        var result = project.resolve("./conf:/a:ro", "{type: bind, source: ./conf, target: /b, x-owner: '70:71'}");
+        var result = project.resolve(
+                "./conf:/a:ro", "{type: bind, source: ./conf, target: /b, x-bind: upload, x-owner: '70:71'}");
 
         assertThat(result.archives()).containsOnlyKeys("shop_files.conf");
         assertThat(container(result, 0).mounts()).isEmpty();

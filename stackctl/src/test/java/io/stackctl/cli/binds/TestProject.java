@@ -45,6 +45,10 @@ record TestProject(Path directory) {
 
     /** Resolves the stack {@code shop}. Each argument lists the mounts of one service; the services are named s0, s1 and so on. */
     ProjectBinds.Result resolve(String... mounts) {
+        return resolve(DeployedBinds.NONE, mounts);
+    }
+
+    ProjectBinds.Result resolve(DeployedBinds deployed, String... mounts) {
         var lines = new ArrayList<>(List.of("services:"));
         for (int i = 0; i < mounts.length; i++) {
             lines.add("  s" + i + ": {image: app, volumes: [" + mounts[i] + "]}");
@@ -68,6 +72,6 @@ record TestProject(Path directory) {
         var stack = StackConverter.convert("shop", file, files, Reading.PROJECT)
                 .stack()
                 .orElseThrow();
-        return ProjectBinds.resolve(file, stack, directory);
+        return ProjectBinds.resolve(file, stack, directory, deployed);
     }
 }

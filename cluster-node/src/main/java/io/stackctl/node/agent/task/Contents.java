@@ -14,12 +14,20 @@ import java.util.TreeSet;
 public final class Contents {
     private volatile SortedMap<ContentKey, Bytes> known = Immutable.emptyMap();
 
+    private final ProjectVolumes volumes = new ProjectVolumes();
+
+    /** The one exception: a project's files in a writable directory are written to its volume. */
+    ProjectVolumes volumes() {
+        return volumes;
+    }
+
     Optional<Bytes> find(ContentKey key) {
         return Optional.ofNullable(known.get(key));
     }
 
     /** Adds the new contents and drops those that no task references. Must not be called concurrently. */
     public void follow(NodePicture picture, Map<ContentKey, Bytes> arrived) {
+        volumes.follow(picture);
         var all = new TreeMap<>(known);
         all.putAll(arrived);
         var named = new TreeSet<ContentKey>();

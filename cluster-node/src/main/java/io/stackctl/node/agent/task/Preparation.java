@@ -63,7 +63,7 @@ final class Preparation {
         }
         var resolvConf =
                 ContainerDefinitions.resolvConf(task, networks, tools.runtime().resolverDefaults());
-        var files = owners(task).of(task.files());
+        var files = owners(tools, task).of(task.files());
         var template = new TaskTemplate(task, tools.owner().node(), tools.runtime()::describe);
         var contents = new TaskFiles(task, template, tools.contents()::find);
         var placed = tools.files().place(task.key().task().value(), files, resolvConf, contents::content);
@@ -73,7 +73,7 @@ final class Preparation {
         };
     }
 
-    private FileOwners owners(TaskAssignment task) throws RuntimeFailure {
+    static FileOwners owners(TaskRunnerContext tools, TaskAssignment task) throws RuntimeFailure {
         boolean ofNode = task.spec().container().access().namespaces().user().equals(Optional.of("host"));
         return task.files().isEmpty() || ofNode
                 ? FileOwners.SAME
@@ -140,7 +140,7 @@ final class Preparation {
         }
         tools.starts().acquire();
         try {
-            return tools.runtime().create(order);
+            return tools.runtime().create(ProjectVolumes.withSubpaths(tools, order));
         } catch (RuntimeFailure failure) {
             if (!failure.objectRemoved()) {
                 throw failure;

@@ -113,6 +113,7 @@ public final class TaskRunner implements Runnable {
                     var next = step(orders);
                     if (tracker.phase().terminal()) {
                         tools.staleTasks().ended(key);
+                        tools.contents().volumes().ended(tools, key);
                     }
                     recovered(before);
                     if (next == Next.END) {
@@ -247,6 +248,7 @@ public final class TaskRunner implements Runnable {
         return switch (container.condition()) {
             case CREATED -> orders.confirmed() ? start(orders.assignment(), container) : Next.SIGNAL;
             case RUNNING -> {
+                tools.contents().volumes().runs(orders.assignment());
                 movedName.look(orders.assignment(), container, tracker);
                 OutdatedSocketCheck.look(tools.sockets(), orders.assignment().spec(), container, tracker);
                 yield watchRunning(orders.assignment(), container);
@@ -265,6 +267,9 @@ public final class TaskRunner implements Runnable {
         }
         var obstacle = start.obstacle(task);
         if (obstacle.isEmpty()) {
+            obstacle = fillVolumes(task);
+        }
+        if (obstacle.isEmpty()) {
             obstacle = hooks.beforeStart(task, container);
         }
         if (obstacle.isPresent()) {
@@ -274,6 +279,16 @@ public final class TaskRunner implements Runnable {
         volumes.remember(task);
         start.run(task, container);
         return Next.AGAIN;
+    }
+
+    /** Writes the project's files to the task's volumes, or returns what that waits for. */
+    private Optional<String> fillVolumes(TaskAssignment task) throws RuntimeFailure {
+        if (!ProjectVolumes.hasContents(tools, task)) {
+            waitsForPicture = true;
+            return Optional.of("waiting for the project's files");
+        }
+        tools.contents().volumes().beforeStart(tools, task).forEach(warning -> tracker.warns(warning, true));
+        return Optional.empty();
     }
 
     private Next watchRunning(TaskAssignment task, ContainerState container) throws RuntimeFailure {

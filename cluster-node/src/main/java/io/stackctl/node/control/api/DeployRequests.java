@@ -60,6 +60,12 @@ final class DeployRequests {
         if (message.getProjectFiles() && state.settings().format() < ArchiveConfigs.FORMAT) {
             throw new DecodeException("the cluster cannot store a project's files yet: upgrade every manager first");
         }
+        if (state.settings().format() < ArchiveConfigs.SYNC_FORMAT
+                && stack.services().stream().anyMatch(service -> ArchiveConfigs.needsSync(service.container()))) {
+            throw new DecodeException(
+                    "the cluster cannot keep a project's files in a volume yet: upgrade every manager first,"
+                            + " or give the project's writable binds `x-bind: upload`");
+        }
         var resolved = digests.resolved(stack, message.getResolveImage(), state, logins);
         return new Read(new DeployRequests(vault, logins).request(message, resolved.spec()), resolved.unchecked());
     }

@@ -8,6 +8,7 @@ import io.stackctl.spec.archive.ArchiveConfigs;
 import io.stackctl.spec.archive.InvalidArchive;
 import io.stackctl.view.AssignedFile;
 import io.stackctl.view.AssignedFile.Kind;
+import io.stackctl.view.TaskAssignment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -19,11 +20,13 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * Stores the secret and config files of tasks on a tmpfs that the daemon mounts. Each task has a directory, and each
@@ -33,10 +36,12 @@ import java.util.TreeSet;
 public final class SecretFiles {
     private final Path root;
     private final UnpackedArchives archives;
+    private final MemoryMount memory;
 
     private SecretFiles(Path root, MemoryMount mount) {
         this.archives = new UnpackedArchives(mount);
         this.root = root;
+        this.memory = mount;
     }
 
     /**
@@ -96,6 +101,9 @@ public final class SecretFiles {
                 folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         for (int i = 0; i < files.size(); i++) {
             var file = files.get(i);
+            if (ArchiveConfigs.isSynced(file.reference())) {
+                continue;
+            }
             var place = folder.resolve(Integer.toString(i));
             boolean archive = ArchiveConfigs.isArchive(file.reference());
             var path = archive ? UnpackedArchives.content(place) : place;
@@ -121,6 +129,28 @@ public final class SecretFiles {
             binds.add(new FileBind(path, "/etc/resolv.conf"));
         }
         return new Placed.Ready(binds);
+    }
+
+    public SubpathMounts subpaths(String task) {
+        return new SubpathMounts(root.resolve(task).resolve("subpaths"), memory);
+    }
+
+    /** Of the tasks' copies of the matching uploads, returns the one that was unpacked last. */
+    public Optional<WritableCopy> newestCopy(List<TaskAssignment> tasks, Predicate<AssignedFile> matching) {
+        var copies = new ArrayList<WritableCopy>();
+        for (var task : tasks) {
+            for (int i = 0; i < task.files().size(); i++) {
+                var content = UnpackedArchives.content(
+                        root.resolve(task.key().task().value()).resolve(Integer.toString(i)));
+                if (matching.test(task.files().get(i)) && Files.exists(content)) {
+                    copies.add(new WritableCopy(task.key(), task.files().get(i), content));
+                }
+            }
+        }
+        // A task's directory last changes when its container is created.
+        return copies.stream()
+                .max(Comparator.comparingLong(copy ->
+                        root.resolve(copy.task().task().value()).toFile().lastModified()));
     }
 
     /** Returns the file's path in the container. */

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** Mounts a tmpfs with the {@code mount} command. */
 public final class TmpfsMount implements MemoryMount {
@@ -15,14 +16,14 @@ public final class TmpfsMount implements MemoryMount {
 
     @Override
     public boolean mounted(Path folder) throws IOException {
-        return mountPoints().contains(folder.toRealPath().toString());
+        return mountPoints("tmpfs"::equals).contains(folder.toRealPath().toString());
     }
 
-    /** The mount points of every tmpfs, in the order of mounting. */
-    private static List<String> mountPoints() throws IOException {
+    /** The mount points of the given file system types, in the order of mounting. */
+    private static List<String> mountPoints(Predicate<String> types) throws IOException {
         return Files.readAllLines(MOUNTS).stream()
                 .map(line -> line.split(" ", 4))
-                .filter(fields -> fields.length == 4 && fields[2].equals("tmpfs"))
+                .filter(fields -> fields.length == 4 && types.test(fields[2]))
                 .map(fields -> unescaped(fields[1]))
                 .toList();
     }
@@ -51,9 +52,10 @@ public final class TmpfsMount implements MemoryMount {
 
     @Override
     public void unmount(Path folder) throws IOException {
-        // Each unpacked archive is a tmpfs within the tmpfs of the secrets. A failure here shows as a busy parent.
+        // Unpacked archives and subpaths of volumes are mounted within the tmpfs of the secrets. A failure here shows
+        // as a busy parent.
         var inside = (Files.exists(folder) ? folder.toRealPath() : folder) + "/";
-        for (var nested : mountPoints().reversed()) {
+        for (var nested : mountPoints(_ -> true).reversed()) {
             if (nested.startsWith(inside)) {
                 var _ = MountCommand.run("umount", "-l", nested);
             }

@@ -1,0 +1,268 @@
+package io.stackctl.node.agent.task;
+
+import io.stackctl.cluster.TaskKey;
+import io.stackctl.node.docker.ApiVersion;
+import io.stackctl.node.docker.ContainerDefinition;
+import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.node.docker.RuntimeFailure.Kind;
+import io.stackctl.node.volume.CopyImport;
+import io.stackctl.node.volume.PinnedFile;
+import io.stackctl.node.volume.ProjectSync;
+import io.stackctl.node.volume.VolumeDirectory;
+import io.stackctl.node.volume.VolumeWriter;
+import io.stackctl.spec.MountSpec;
+import io.stackctl.spec.archive.ArchiveConfigs;
+import io.stackctl.spec.archive.InvalidArchive;
+import io.stackctl.spec.archive.Manifest;
+import io.stackctl.view.AssignedFile;
+import io.stackctl.view.NodePicture;
+import io.stackctl.view.TaskAssignment;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.InvalidPathException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Keeps the project's files in the volumes that stand for bound directories. A volume gets the files of a task's revision just before
+ * that task starts, because its container is created while its predecessor still runs.
+ */
+final class ProjectVolumes {
+    private static final int NAMED_FILES = 3;
+
+    /** The tasks with uploads or project volumes that have started and not ended, oldest first. */
+    private final Map<TaskKey, TaskAssignment> running = Collections.synchronizedMap(new LinkedHashMap<>());
+
+    /** The archive that each volume last received from this process. Guarded by {@code this}. */
+    private final Map<String, AssignedFile.ContentKey> applied = new HashMap<>();
+
+    private volatile Optional<NodePicture> desired = Optional.empty();
+
+    private interface Change {
+        void apply(VolumeWriter volume) throws IOException, InvalidArchive, RuntimeFailure;
+    }
+
+    void follow(NodePicture picture) {
+        desired = Optional.of(picture);
+    }
+
+    /** Whether the archives that {@link #beforeStart} needs have arrived. */
+    static boolean hasContents(TaskRunnerContext tools, TaskAssignment task) {
+        return task.files().stream()
+                .filter(file -> ArchiveConfigs.isSynced(file.reference()))
+                .allMatch(file -> tools.contents().find(file.content()).isPresent());
+    }
+
+    /** Replaces subpaths with binds on an engine that lacks them. {@link #beforeStart} mounts their sources. */
+    static ContainerDefinition withSubpaths(TaskRunnerContext tools, ContainerDefinition container)
+            throws RuntimeFailure {
+        var mounts = new ArrayList<>(container.mounts());
+        for (int i = 0; i < mounts.size(); i++) {
+            if (mounts.get(i) instanceof MountSpec.Volume volume && needsBind(tools, volume)) {
+                var source = tools.files().subpaths(container.task()).reserve(i);
+                mounts.set(
+                        i,
+                        new MountSpec.Bind(
+                                source.toString(), volume.target(), volume.readOnly(), Optional.empty(), false));
+            }
+        }
+        return container.withMounts(mounts);
+    }
+
+    private static boolean needsBind(TaskRunnerContext tools, MountSpec.Volume volume) throws RuntimeFailure {
+        return ArchiveConfigs.isProjectVolume(volume)
+                && volume.subpath().isPresent()
+                && ApiVersion.parse(tools.runtime().describe().engine().apiVersion())
+                                .compareTo(ApiVersion.VOLUME_SUBPATH)
+                        < 0;
+    }
+
+    /** Fills the task's volumes once, and returns warnings for its status. */
+    List<String> beforeStart(TaskRunnerContext tools, TaskAssignment task) throws RuntimeFailure {
+        var warnings = new ArrayList<String>();
+        if (!volumes(task).isEmpty() && !running.containsKey(task.key())) {
+            synchronized (this) {
+                for (var mount : volumes(task)) {
+                    warnings.addAll(sync(tools, task, mount));
+                }
+                warnings.addAll(importCopies(tools, task));
+                mountSubpaths(tools, task);
+                runs(task);
+            }
+        }
+        return warnings;
+    }
+
+    void runs(TaskAssignment task) {
+        if (!volumes(task).isEmpty() || task.files().stream().anyMatch(ProjectVolumes::isCopy)) {
+            running.putIfAbsent(task.key(), task);
+        }
+    }
+
+    /** A rollback leaves old tasks running, so their files are restored when the last task of another revision ends. */
+    void ended(TaskRunnerContext tools, TaskKey key) throws RuntimeFailure {
+        var task = running.get(key);
+        if (task == null) {
+            return;
+        }
+        synchronized (this) {
+            running.remove(key);
+            List<TaskAssignment> others;
+            synchronized (running) {
+                others = List.copyOf(running.values()).reversed();
+            }
+            for (var mount : volumes(task)) {
+                restore(tools, task, mount, others);
+            }
+            for (var other : others) {
+                // With start-first, the task kept writing to its copy after its successor had started.
+                if (isSameSlot(task, other)) {
+                    var _ = importCopies(tools, other);
+                }
+            }
+        }
+    }
+
+    private void restore(
+            TaskRunnerContext tools, TaskAssignment ended, MountSpec.Volume mount, List<TaskAssignment> others)
+            throws RuntimeFailure {
+        var own = archive(ended, mount).map(AssignedFile::content);
+        if (own.isEmpty() || !own.get().equals(applied.getOrDefault(name(mount), own.get()))) {
+            return;
+        }
+        var users = others.stream()
+                .flatMap(other -> volumes(other).stream()
+                        .filter(its -> its.name().equals(mount.name())
+                                && archive(other, its).isPresent())
+                        .map(its -> Map.entry(other, its)))
+                .toList();
+        boolean needed = users.stream()
+                .anyMatch(user -> archive(user.getKey(), user.getValue())
+                        .map(AssignedFile::content)
+                        .equals(own));
+        if (!needed && !users.isEmpty() && hasContents(tools, users.getFirst().getKey())) {
+            var _ = sync(tools, users.getFirst().getKey(), users.getFirst().getValue());
+        }
+    }
+
+    private List<String> sync(TaskRunnerContext tools, TaskAssignment task, MountSpec.Volume mount)
+            throws RuntimeFailure {
+        var archive = archive(task, mount);
+        if (archive.isEmpty()) {
+            return List.of();
+        }
+        var file = Preparation.owners(tools, task).of(List.of(archive.get())).getFirst();
+        var content = tools.contents()
+                .find(file.content())
+                .orElseThrow(() -> new RuntimeFailure(
+                        Kind.BROKEN, "config " + file.reference().name() + " is missing"));
+        applied.put(name(mount), file.content());
+        return change(tools, mount, volume -> {
+            var reference = file.reference();
+            var owner = new PinnedFile.Owner(
+                    Integer.parseUnsignedInt(reference.uid()), Integer.parseUnsignedInt(reference.gid()));
+            ProjectSync.apply(volume, content.toArray(), owner);
+        });
+    }
+
+    /** Imports the copies that the slot's last task on this node had where this task has a volume. */
+    private List<String> importCopies(TaskRunnerContext tools, TaskAssignment task) throws RuntimeFailure {
+        var warnings = new ArrayList<String>();
+        var earlier = desired.stream()
+                .flatMap(picture -> picture.tasks().values().stream())
+                .filter(other -> isSameSlot(task, other))
+                .toList();
+        for (var mount : volumes(task)) {
+            var found = tools.files().newestCopy(earlier, file -> isCopy(file) && hasTarget(file, mount));
+            if (found.isPresent() && !found.get().isImported()) {
+                var copy = found.get();
+                warnings.addAll(change(tools, mount, volume -> {
+                    var archive = tools.contents().find(copy.file().content());
+                    var uploaded = archive.isPresent()
+                            ? Optional.of(Manifest.read(archive.get().toArray()))
+                            : Optional.<Manifest>empty();
+                    CopyImport.apply(volume, copy.content(), uploaded, mount.subpath());
+                    if (!running.containsKey(copy.task())) {
+                        copy.markImported();
+                    }
+                }));
+            }
+        }
+        return warnings;
+    }
+
+    private static void mountSubpaths(TaskRunnerContext tools, TaskAssignment task) throws RuntimeFailure {
+        var mounts = task.spec().container().mounts();
+        for (int i = 0; i < mounts.size(); i++) {
+            if (mounts.get(i) instanceof MountSpec.Volume mount
+                    && ArchiveConfigs.isProjectVolume(mount)
+                    && mount.subpath().isPresent()) {
+                int index = i;
+                var _ = change(tools, mount, volume -> {
+                    try (var source = volume.mountSource(mount.subpath().orElseThrow())) {
+                        tools.files().subpaths(task.key().task().value()).mountIfReserved(index, source.path());
+                    }
+                });
+            }
+        }
+    }
+
+    private static List<String> change(TaskRunnerContext tools, MountSpec.Volume mount, Change change)
+            throws RuntimeFailure {
+        var engine = tools.runtime()
+                .volumes()
+                .orElseThrow(() -> new RuntimeFailure(Kind.REFUSED, "this node's engine has no volumes"));
+        var found = engine.ensure(name(mount), mount.labels(), Map.of());
+        try (var root = PinnedFile.of(VolumeDirectory.of(found).path())) {
+            var volume = new VolumeWriter(root);
+            change.apply(volume);
+            var saved = volume.saved();
+            return saved.isEmpty()
+                    ? List.of()
+                    : List.of("files in volume " + name(mount)
+                            + " had conflicting changes; the tasks' versions are kept as "
+                            + String.join(", ", saved.subList(0, Math.min(saved.size(), NAMED_FILES)))
+                            + (saved.size() > NAMED_FILES ? " and " + (saved.size() - NAMED_FILES) + " more" : ""));
+        } catch (IOException
+                | UncheckedIOException
+                | InvalidArchive
+                | InvalidPathException
+                | NumberFormatException
+                | ArithmeticException failure) {
+            throw new RuntimeFailure(
+                    failure instanceof IOException ? Kind.BROKEN : Kind.REFUSED,
+                    "cannot update the project's files in volume " + name(mount) + ": " + failure.getMessage());
+        }
+    }
+
+    private static List<MountSpec.Volume> volumes(TaskAssignment task) {
+        return ArchiveConfigs.projectVolumes(task.spec().container());
+    }
+
+    private static Optional<AssignedFile> archive(TaskAssignment task, MountSpec.Volume mount) {
+        return task.files().stream()
+                .filter(file -> ArchiveConfigs.isSynced(file.reference()) && hasTarget(file, mount))
+                .findFirst();
+    }
+
+    private static boolean hasTarget(AssignedFile file, MountSpec mount) {
+        return file.reference().target().equals(mount.target());
+    }
+
+    private static boolean isCopy(AssignedFile file) {
+        return ArchiveConfigs.isArchive(file.reference()) && ArchiveConfigs.isWritable(file.reference());
+    }
+
+    private static boolean isSameSlot(TaskAssignment one, TaskAssignment other) {
+        return one.key().service().equals(other.key().service()) && one.slot().equals(other.slot());
+    }
+
+    private static String name(MountSpec.Volume mount) {
+        return mount.name().orElseThrow();
+    }
+}

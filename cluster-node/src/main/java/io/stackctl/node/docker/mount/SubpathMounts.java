@@ -1,0 +1,55 @@
+package io.stackctl.node.docker.mount;
+
+import io.stackctl.node.docker.RuntimeFailure;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * The bind sources that give one task parts of volumes on an engine without subpaths. The engine must not get a path inside a volume,
+ * because a container could replace it with a link to the host's files. The mounts are on a tmpfs of their own, which is unmounted before
+ * anything is deleted, so removing the task's files cannot reach a volume.
+ */
+public final class SubpathMounts {
+    private final Path directory;
+    private final MemoryMount memory;
+
+    SubpathMounts(Path directory, MemoryMount memory) {
+        this.directory = directory;
+        this.memory = memory;
+    }
+
+    /** Returns the source for a mount. It must exist when the container is created, and is resolved again when it starts. */
+    public Path reserve(int index) throws RuntimeFailure {
+        try {
+            Files.createDirectories(directory);
+            if (!memory.mounted(directory)) {
+                memory.mount(directory);
+            }
+            return Files.exists(source(index)) ? source(index) : Files.createDirectory(source(index));
+        } catch (IOException failure) {
+            throw new RuntimeFailure(RuntimeFailure.Kind.BROKEN, "cannot write the task's files: " + failure);
+        }
+    }
+
+    /** {@code pinned} is the path of an open descriptor. */
+    public void mountIfReserved(int index, Path pinned) throws IOException {
+        var source = source(index);
+        if (!Files.exists(source)) {
+            return;
+        }
+        // An earlier attempt may have mounted it.
+        var _ = MountCommand.run("umount", "-l", source.toString());
+        Files.delete(source);
+        if (Files.isDirectory(pinned)) {
+            Files.createDirectory(source);
+        } else {
+            Files.createFile(source);
+        }
+        MountCommand.require("mount", "--no-canonicalize", "--bind", pinned.toString(), source.toString());
+    }
+
+    private Path source(int index) {
+        return directory.resolve(Integer.toString(index));
+    }
+}

@@ -1,0 +1,128 @@
+package io.stackctl.cli.binds;
+
+import io.stackctl.cli.binds.BindSource.Origin;
+import io.stackctl.diagnostic.Diagnostics;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Finds the storage of each bound path. A path stays in the volume that already holds it; only a new path is classified by its contents. */
+final class BindResolver {
+    private final BindSources paths;
+    private final BindNames names;
+    private final DeployedBinds deployed;
+    private final BindClassifier classifier;
+
+    /** The paths that already have a volume. */
+    private final TreeMap<Path, BindSource> stored = new TreeMap<>();
+
+    /**
+     * A path and its outcome.
+     *
+     * @param home for a volume, the path that the volume stands for: the source, or a directory that contains it
+     */
+    record Resolved(BindSource source, Outcome outcome, BindSource home) {
+        Optional<String> subpath() {
+            return Optional.of(home.path().relativize(source.path()).toString()).filter(path -> !path.isEmpty());
+        }
+
+        Optional<BoundTree> syncedFiles() {
+            return outcome instanceof Outcome.Volume volume ? volume.files() : Optional.empty();
+        }
+    }
+
+    BindResolver(BindSources paths, BindNames names, DeployedBinds deployed, WorkTree project) {
+        this.paths = paths;
+        this.names = names;
+        this.deployed = deployed;
+        this.classifier = new BindClassifier(project);
+    }
+
+    SortedMap<Path, Resolved> resolve(List<BindSource> bound, Diagnostics.Collector diagnostics) {
+        for (var name :
+                deployed.stored(names, bound.stream().map(BindSource::name).toList())) {
+            paths.named(name, bound).ifPresent(source -> stored.put(source.path(), source));
+        }
+        var all = new TreeMap<Path, BindSource>(Comparator.reverseOrder());
+        for (var volume : stored.values()) {
+            bound.stream()
+                    .filter(outer -> outer.origin() != Origin.ABSOLUTE && outer.contains(volume))
+                    .max(Comparator.comparing(BindSource::path))
+                    .filter(outer -> shows(outer, volume))
+                    .ifPresent(outer -> all.put(volume.path(), volume.withMounts(outer.mounts())));
+        }
+        bound.forEach(source -> all.put(source.path(), source));
+        var resolved = new TreeMap<Path, Resolved>();
+        for (var source : all.values()) {
+            try {
+                resolved.put(source.path(), resolve(source, bound.contains(source)));
+            } catch (BindProblem problem) {
+                diagnostics.add(problem.at(source.span()));
+            }
+        }
+        List.copyOf(resolved.values()).forEach(bind -> nest(bind, resolved));
+        return resolved;
+    }
+
+    /** An upload that does not show an unused volume today does not start to. */
+    private boolean shows(BindSource outer, BindSource volume) {
+        return deployed.isMounted(names.volume(volume))
+                || !(deployed.isUploaded(names.config(outer)) || outer.isChosen("upload"));
+    }
+
+    /** {@code bound} is false for an existing volume that the file binds only through a directory that contains it. */
+    private Resolved resolve(BindSource source, boolean bound) throws BindProblem {
+        var config = names.config(source);
+        boolean guessed = source.choice().isEmpty() && source.origin() != Origin.ABSOLUTE;
+        if (bound
+                && guessed
+                && !source.writable()
+                && deployed.isUploaded(config)
+                && !deployed.hasWritableCopies(config)) {
+            return new Resolved(source, classifier.upload(source), source);
+        }
+        var home = stored.values().stream()
+                .filter(volume ->
+                        source.origin() != Origin.ABSOLUTE && source.path().startsWith(volume.path()))
+                .max(Comparator.comparing(BindSource::path));
+        if (home.isEmpty() || (bound && (source.isChosen("upload") || source.isChosen("node")))) {
+            return new Resolved(source, classifier.classify(source), source);
+        }
+        var volume = home.get();
+        var subpath = volume.path().relativize(source.path()).toString();
+        var history = new BindClassifier.History(
+                volume,
+                bound,
+                deployed.isSynced(names.config(volume)),
+                deployed.isMounted(names.volume(volume), subpath));
+        var outcome = classifier.classify(source, history);
+        return new Resolved(source, outcome, outcome instanceof Outcome.Volume ? volume : source);
+    }
+
+    /**
+     * A new writable path with project files shares the volume of a directory around it. A new data directory keeps its own, which the
+     * engine initializes from the image. Outer directories come first.
+     */
+    private void nest(Resolved bind, SortedMap<Path, Resolved> resolved) {
+        var source = bind.source();
+        var files =
+                bind.outcome() instanceof Outcome.Upload(var tree) && source.writable() && !source.isChosen("upload")
+                        ? Optional.of(tree)
+                        : bind.syncedFiles();
+        if (files.isPresent() && !stored.containsKey(bind.home().path())) {
+            resolved.values().stream()
+                    .filter(outer -> outer.outcome() instanceof Outcome.Volume
+                            && outer.source().contains(source))
+                    .max(Comparator.comparing(outer -> outer.source().path()))
+                    .ifPresent(outer -> resolved.put(
+                            source.path(), new Resolved(source, Outcome.Volume.with(files.get()), outer.home())));
+        }
+    }
+
+    boolean hasVolume(BindSource source) {
+        return stored.containsKey(source.path());
+    }
+}

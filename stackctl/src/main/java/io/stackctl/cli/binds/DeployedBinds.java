@@ -1,0 +1,85 @@
+package io.stackctl.cli.binds;
+
+import io.stackctl.spec.FileReference;
+import io.stackctl.spec.MountSpec;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.archive.ArchiveConfigs;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * What earlier deploys made of a stack's binds. The volumes themselves are the record, so it lasts as long as the data does.
+ *
+ * @param volumes the labels of each volume in the cluster, by name; they are empty if its node is down
+ * @param services the stack's current services
+ */
+public record DeployedBinds(Map<String, Map<String, String>> volumes, List<ServiceSpec> services) {
+    public static final DeployedBinds NONE = new DeployedBinds(Map.of(), List.of());
+
+    /** The bound paths that have a volume, as {@link BindSource#name} spells them. {@code bound} are those of the file. */
+    SortedSet<String> stored(BindNames names, List<String> bound) {
+        var all = new TreeSet<String>();
+        for (var name : bound) {
+            for (var path = name; !path.isEmpty(); path = path.substring(0, Math.max(0, path.lastIndexOf('/')))) {
+                all.add(path);
+            }
+        }
+        volumes.forEach((volume, labels) -> Optional.ofNullable(labels.get(ArchiveConfigs.SOURCE_LABEL))
+                .or(() -> names.path(volume))
+                .ifPresent(all::add));
+        var mounted = mountedWhole();
+        mounts().forEach(mount -> all.add(source(mount)));
+        all.removeIf(path -> !volumes.containsKey(names.volume(path)) && !isMounted(names.volume(path)));
+        // An unused volume is outdated if tasks now keep that path in the volume of an outer directory.
+        all.removeIf(path ->
+                !isMounted(names.volume(path)) && mounted.stream().anyMatch(outer -> path.startsWith(outer + "/")));
+        return all;
+    }
+
+    private List<String> mountedWhole() {
+        return mounts().filter(mount -> mount.subpath().isEmpty())
+                .map(DeployedBinds::source)
+                .toList();
+    }
+
+    private static String source(MountSpec.Volume mount) {
+        return mount.labels().getOrDefault(ArchiveConfigs.SOURCE_LABEL, "");
+    }
+
+    private Stream<MountSpec.Volume> mounts() {
+        return services.stream().flatMap(service -> ArchiveConfigs.projectVolumes(service.container()).stream());
+    }
+
+    boolean isMounted(String volume) {
+        return mounts().anyMatch(mount -> mount.name().equals(Optional.of(volume)));
+    }
+
+    boolean isMounted(String volume, String subpath) {
+        return mounts().anyMatch(mount ->
+                mount.name().equals(Optional.of(volume)) && mount.subpath().equals(Optional.of(subpath)));
+    }
+
+    /** Whether the config's files are written to a volume. */
+    boolean isSynced(String config) {
+        return references(config).anyMatch(reference -> reference.mode() == ArchiveConfigs.SYNCED);
+    }
+
+    /** Whether tasks have their own copies of the config's files. */
+    boolean isUploaded(String config) {
+        return references(config).anyMatch(reference -> reference.mode() != ArchiveConfigs.SYNCED);
+    }
+
+    boolean hasWritableCopies(String config) {
+        return references(config).anyMatch(ArchiveConfigs::isWritable);
+    }
+
+    private Stream<FileReference> references(String config) {
+        return services.stream()
+                .flatMap(service -> service.container().configs().stream())
+                .filter(reference -> reference.name().equals(config));
+    }
+}

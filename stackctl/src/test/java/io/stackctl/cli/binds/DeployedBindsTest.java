@@ -1,0 +1,183 @@
+package io.stackctl.cli.binds;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.diagnostic.Code;
+import io.stackctl.diagnostic.Diagnostic;
+import io.stackctl.spec.FileReference;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.archive.ArchiveConfigs;
+import io.stackctl.spec.archive.ArchiveEntry;
+import io.stackctl.spec.archive.InvalidArchive;
+import io.stackctl.spec.archive.Manifest;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Sequences of deploys, in which the storage of a bind must not depend on what the client has at its path. */
+class DeployedBindsTest {
+    @TempDir
+    private Path root;
+
+    private TestProject project;
+    private final Map<String, Map<String, String>> volumes = new TreeMap<>();
+    private List<ServiceSpec> services = List.of();
+    private ProjectBinds.Result last;
+
+    @BeforeEach
+    void createProject() throws IOException {
+        project = new TestProject(Files.createDirectory(root.resolve("project")));
+        last = resolve("");
+    }
+
+    private ProjectBinds.Result resolve(String... mounts) {
+        return project.resolve(new DeployedBinds(volumes, services), mounts);
+    }
+
+    /** Returns the volume mounts as {@code SERVICE:TARGET=VOLUME[/SUBPATH]}. Repeating the deploy must change nothing. */
+    private List<String> deploy(String... mounts) {
+        last = resolve(mounts);
+        assertThat(last.diagnostics().errors()).isEmpty();
+        services = last.stack().orElseThrow().services();
+        services.forEach(service -> ArchiveConfigs.projectVolumes(service.container())
+                .forEach(mount -> volumes.putIfAbsent(mount.name().orElseThrow(), mount.labels())));
+        assertThat(resolve(mounts).stack()).isEqualTo(last.stack());
+        return services.stream()
+                .flatMap(service -> ArchiveConfigs.projectVolumes(service.container()).stream()
+                        .map(mount -> (service.name() + ":" + mount.target() + "="
+                                        + mount.name().orElseThrow()
+                                        + mount.subpath()
+                                                .map(path -> "/" + path)
+                                                .orElse(""))
+                                .replace("shop_", "")))
+                .toList();
+    }
+
+    private List<String> files(String config) throws InvalidArchive {
+        return Manifest.read(Objects.requireNonNull(last.archives().get(config)).toArray()).entries().stream()
+                .map(ArchiveEntry::path)
+                .toList();
+    }
+
+    @Test
+    void aDirectoryStaysItsVolumeWhileFilesComeAndGo() throws Exception {
+        var first = deploy("./pages:/srv/pages");
+        assertThat(first).containsExactly("s0:/srv/pages=dir.pages");
+
+        var file = project.write("pages/start.txt", "x");
+        assertThat(deploy("./pages:/srv/pages")).isEqualTo(first);
+        assertThat(files("shop_files.pages")).containsExactly(".", "./start.txt");
+
+        Files.delete(file);
+        assertThat(deploy("./pages:/srv/pages")).isEqualTo(first);
+        assertThat(files("shop_files.pages")).containsExactly(".");
+    }
+
+    @Test
+    void localDataIsNotSentToAnExistingVolumeEvenAfterRemoval() throws IOException {
+        var first = deploy("./db:/db", "./certs:/certs:ro");
+        services = List.of();
+        project.write("db/PG_VERSION", "17");
+        project.write("certs/site.pem", "x");
+
+        assertThat(deploy("./db:/db", "./certs:/certs:ro")).isEqualTo(first);
+        assertThat(last.archives()).containsOnlyKeys("shop_files.certs");
+        assertThat(last.diagnostics().all()).extracting(Diagnostic::code).containsExactly(Code.FILES_NOT_UPLOADED);
+        assertThat(deploy("{type: bind, source: ./certs, target: /certs, x-bind: upload}"))
+                .isEmpty();
+    }
+
+    @Test
+    void aClientThatLacksAnUploadOrHasAFileForAVolumeIsRefused() throws IOException {
+        var file = project.write("conf/a", "x");
+        deploy("./conf:/conf:ro", "./store:/store");
+        Files.delete(file);
+        Files.delete(file.getParent());
+        project.write("store", "x");
+
+        assertThat(resolve("./conf:/conf:ro", "./store:/store").diagnostics().errors())
+                .extracting(Diagnostic::message)
+                .containsExactlyInAnyOrder(
+                        "`./conf` does not exist", "`./store` is a file here, but an earlier deploy made it a volume");
+    }
+
+    @Test
+    void aBindInsideAnExistingVolumeIsPartOfIt() throws Exception {
+        deploy("./data:/data");
+
+        assertThat(deploy("./data:/data", "./data/uploads:/uploads:ro"))
+                .containsExactly("s0:/data=dir.data", "s1:/uploads=dir.data/uploads");
+
+        services = List.of();
+        volumes.replaceAll((_, _) -> Map.of());
+        project.write("data/unbound", "x");
+        project.write("data/a/themes/plain", "x");
+        assertThat(deploy("./data/a/themes:/themes")).containsExactly("s0:/themes=dir.data/a/themes");
+        assertThat(files("shop_files.data")).containsExactly(".", "./a", "./a/themes", "./a/themes/plain");
+    }
+
+    @Test
+    void aBindAroundAnExistingVolumeShowsItWithoutABindOfItsOwn() throws Exception {
+        project.write("app/settings/a", "x");
+        deploy("./app/settings:/etc/app, ./app/uploads:/uploads");
+        services = List.of();
+        project.write("app/main", "x");
+
+        assertThat(deploy("./app:/app"))
+                .containsExactly(
+                        "s0:/app=dir.app", "s0:/app/settings=dir.app.settings", "s0:/app/uploads=dir.app.uploads");
+        assertThat(files("shop_files.app")).containsExactly(".", "./main");
+        assertThat(files("shop_files.app.settings")).containsExactly(".", "./a");
+    }
+
+    @Test
+    void newWritablePathsShareTheVolumeAroundThemAndOneOwner() throws IOException {
+        project.write("app/settings/a", "x");
+        project.write("app/static/a", "x");
+        project.write("app/options.ini", "x");
+
+        assertThat(deploy(
+                        "./app:/app, ./app/options.ini:/options.ini",
+                        "{type: bind, source: ./app/settings, target: /etc/app, x-owner: '70:71'}",
+                        "./app/static:/static:ro"))
+                .containsExactly(
+                        "s0:/app=dir.app", "s0:/options.ini=dir.app/options.ini", "s1:/etc/app=dir.app/settings");
+        assertThat(services.stream().limit(2).flatMap(service -> service.container().configs().stream()))
+                .extracting(FileReference::uid)
+                .containsExactly("70", "70", "70");
+    }
+
+    @Test
+    void ignoredFilesNeverReachAnExistingVolume() throws IOException {
+        deploy("./store:/store");
+        project.write("store/images/local", "x");
+        project.write(".gitignore", "store/*");
+
+        assertThat(resolve("./store:/store", "./store/images:/images:ro")
+                        .diagnostics()
+                        .errors())
+                .extracting(Diagnostic::code)
+                .containsExactly(Code.UNCLEAR_BIND);
+
+        project.write(".gitignore", "store");
+        assertThat(deploy("./store:/store", "./store/images:/images:ro")).contains("s1:/images=dir.store/images");
+        assertThat(last.archives()).isEmpty();
+    }
+
+    @Test
+    void aWritableUploadBecomesAVolumeWithANote() throws IOException {
+        project.write("settings/a", "x");
+        assertThat(deploy("{type: bind, source: ./settings, target: /etc/app, x-bind: upload}"))
+                .isEmpty();
+
+        assertThat(deploy("./settings:/etc/app")).containsExactly("s0:/etc/app=dir.settings");
+        assertThat(last.listing()).singleElement().asString().contains("carried over");
+    }
+}
