@@ -40,6 +40,16 @@ class SharedNamesTest {
     }
 
     @Test
+    void anAliasThatIsAnothersFullNameIsReportedAsIneffective() {
+        cluster.deploy(stack("shop", "db"));
+
+        assertThat(cluster.deploy(stack("blog", "shop_db")).warnings())
+                .singleElement()
+                .asString()
+                .contains("the alias shop_db is the full name of a service outside this stack");
+    }
+
+    @Test
     void namesOfOnesOwnStackAndDifferentOnesAreNothingToTell() {
         cluster.deploy(stack("shop", "db"));
         assertThat(cluster.deploy(stack("blog", "cache")).warnings()).isEmpty();

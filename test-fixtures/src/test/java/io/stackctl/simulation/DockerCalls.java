@@ -128,7 +128,7 @@ final class DockerCalls {
                 .asked()
                 .services()
                 .values()
-                .anyMatch(service -> service.name().startsWith(stack + "_"));
+                .anyMatch(service -> ScopedClient.isOfAdminStack(service.name(), stack));
     }
 
     private List<StoredSecret> ownSecrets(String stack) {

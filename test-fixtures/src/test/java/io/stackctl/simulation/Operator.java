@@ -35,6 +35,8 @@ import java.util.function.Predicate;
 final class Operator {
     private final World world;
     private final Handlers handlers;
+    final ScopedClient scoped;
+
     private final DockerCalls docker;
     private final VolumeCommands volumes;
     final DataLedger ledger;
@@ -45,6 +47,7 @@ final class Operator {
     Operator(World world) {
         this.world = world;
         handlers = new Handlers(world);
+        scoped = new ScopedClient(world, handlers);
         docker = new DockerCalls(world, handlers);
         volumes = new VolumeCommands(world);
         ledger = new DataLedger(volumes.model);
@@ -104,6 +107,7 @@ final class Operator {
             case OperatorCommand.MoveVolume move -> volumes.move(move);
             case OperatorCommand.ForgetVolume(var volume) -> volumes.forget(volume);
             case OperatorCommand.VolumeFailover(var enabled) -> volumes.failover(enabled);
+            case OperatorCommand.Scoped(var call) -> scoped.run(call);
             case OperatorCommand.ChangeLeader _ -> done(world.leader::change);
             case OperatorCommand.Faults(int seconds) ->
                 done(() -> FaultInjector.ofFaults(world, world.now.plusSeconds(seconds))

@@ -60,6 +60,9 @@ sealed interface OperatorCommand {
 
     record VolumeFailover(boolean enabled) implements OperatorCommand {}
 
+    /** A request of a client with the deploy role. */
+    record Scoped(ScopedClient.Call call) implements OperatorCommand {}
+
     record ChangeLeader() implements OperatorCommand {}
 
     /** Injects faults for the given time. */

@@ -174,6 +174,7 @@ final class OperatorScenario {
     }
 
     private void removeEverything() {
+        operator.scoped.removeEverything();
         for (var stack : OperatorScript.STACKS) {
             operator.run(new OperatorCommand.RemoveStack(stack, seed % 2 == 0));
         }

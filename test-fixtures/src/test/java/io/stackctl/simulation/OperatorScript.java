@@ -56,7 +56,7 @@ final class OperatorScript {
     }
 
     static List<OperatorCommand> of(long seed) {
-        return new OperatorScript(seed).generate();
+        return ScopedScript.mixedInto(new OperatorScript(seed).generate(), seed);
     }
 
     private List<OperatorCommand> generate() {

@@ -51,7 +51,7 @@ record RunningServices(World world, String stack) {
                 .values()
                 .filter(service -> !service.removing()
                         && !service.preDeploy()
-                        && service.name().startsWith(stack + "_")
+                        && ScopedClient.isOfAdminStack(service.name(), stack)
                         && !service.name().contains(StackModel.RUN))
                 .toList();
     }

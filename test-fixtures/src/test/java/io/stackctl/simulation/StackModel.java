@@ -106,7 +106,7 @@ final class StackModel implements Invariant {
             boolean used = world.state
                     .services()
                     .values()
-                    .anyMatch(service -> service.name().startsWith(stack + "_")
+                    .anyMatch(service -> ScopedClient.isOfAdminStack(service.name(), stack)
                             && (!service.preDeploy()
                                     || world.state
                                             .tasks()
