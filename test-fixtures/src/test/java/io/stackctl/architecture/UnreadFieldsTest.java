@@ -43,8 +43,7 @@ class UnreadFieldsTest {
             "Rollout.order",
             "StackSpec.externalNetworks",
             "Tmpfs.target",
-            "Valid.constraint",
-            "Volume.target");
+            "Valid.constraint");
 
     private static final Set<String> COMPARING =
             Set.of("ContainerFields", "ServiceFields", "NetworkFields", "NetworkListings", "Fields", "SpecDiff");
