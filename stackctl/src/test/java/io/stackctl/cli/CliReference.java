@@ -37,7 +37,8 @@ final class CliReference {
             | `STACKCTL_CERTIFICATE` | Client certificate for a `tcp://` host if neither `--certificate` nor the context provides one |
             | `STACKCTL_CONFIG` | Directory that stores contexts (default: `$XDG_CONFIG_HOME/stackctl`, or `~/.config/stackctl`) |
             | `STACKCTL_JAVA_OPTIONS` | Additional JVM options for the CLI |
-            | `COMPOSE_PROFILES` | Comma-separated compose profiles to enable; `--profile` adds to them |
+            | `COMPOSE_PROFILES` | Comma-separated compose profiles to enable; `--profile` adds to them, or with `--project` replaces them |
+            | `COMPOSE_ENV_FILES` | With `--project`, comma-separated files to use if `--env-file` is not given |
             | `DOCKER_CONFIG` | Directory of the `config.json` with registry credentials for `--with-registry-auth` (default: `~/.docker`) |
             | `DOCKER_AUTH_CONFIG` | Registry credentials as JSON, in the format of `config.json` |
             | `COLUMNS` | Width to which help and `doctor` wrap on a terminal (default: the terminal's width) |

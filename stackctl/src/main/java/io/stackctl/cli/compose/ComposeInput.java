@@ -58,16 +58,17 @@ final class ComposeInput {
         this.reading = reading;
         this.context = context;
         this.files = new LocalFiles(context.terminal().in());
-        var process = Environment.of(withProfiles(context, option));
+        var process = Environment.of(withProfiles(context, option, reading));
+        var envFiles = envFiles(context, option, reading);
         this.names = reading == Reading.PROJECT && !option.any()
                 ? ProjectFiles.find(
-                        EnvironmentFiles.read(List.of(), option.envFiles(), process, files)
+                        EnvironmentFiles.read(List.of(), envFiles, process, files)
                                 .environment(),
                         files)
                 : option.files();
-        boolean withFiles = reading != Reading.PEER || !option.envFiles().isEmpty();
+        boolean withFiles = reading != Reading.PEER || !envFiles.isEmpty();
         var read = withFiles
-                ? EnvironmentFiles.read(names, option.envFiles(), process, files)
+                ? EnvironmentFiles.read(names, envFiles, process, files)
                 : new EnvironmentFiles.Read(process, Diagnostics.none());
         boolean project = reading == Reading.PROJECT;
         this.environment =
@@ -100,9 +101,20 @@ final class ComposeInput {
         return names;
     }
 
-    /** Appends the {@code --profile} values to COMPOSE_PROFILES. */
-    private static Map<String, String> withProfiles(CommandContext context, ComposeFileOption option) {
+    /** In a project, COMPOSE_ENV_FILES is the default of {@code --env-file}. */
+    private static List<String> envFiles(CommandContext context, ComposeFileOption option, Reading reading) {
+        var listed = context.environment().getOrDefault("COMPOSE_ENV_FILES", "");
+        return reading == Reading.PROJECT && option.envFiles().isEmpty() && !listed.isEmpty()
+                ? List.of(listed.split(",", -1))
+                : option.envFiles();
+    }
+
+    /** Appends the {@code --profile} values to COMPOSE_PROFILES. In a project they replace it, as in Compose. */
+    private static Map<String, String> withProfiles(CommandContext context, ComposeFileOption option, Reading reading) {
         var variables = new HashMap<>(context.environment());
+        if (reading == Reading.PROJECT && !option.profiles().isEmpty()) {
+            variables.remove(PROFILES);
+        }
         option.profiles().forEach(profile -> variables.merge(PROFILES, profile, (one, other) -> one + "," + other));
         return variables;
     }
