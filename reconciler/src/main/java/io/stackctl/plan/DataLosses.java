@@ -202,8 +202,11 @@ final class DataLosses {
             }
             mounted.stream()
                     .filter(inner -> data.get().covers(inner.target()))
-                    .filter(inner ->
-                            claimed.stream().noneMatch(known -> known.name().equals(inner.volume())))
+                    // Each replica may have a volume of its own at a path.
+                    .filter(inner -> mounted.stream()
+                            .filter(other -> other.target().equals(inner.target()))
+                            .noneMatch(other -> claimed.stream()
+                                    .anyMatch(known -> known.name().equals(other.volume()))))
                     .forEach(inner -> add(
                             DataLoss.Kind.HIDDEN,
                             name,

@@ -1,6 +1,5 @@
 package io.stackctl.spec;
 
-import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -18,7 +17,7 @@ public record AnonymousVolumeName(int generation, Optional<String> path) {
 
     private static final String SHORTENED = "--x";
     private static final Pattern AFTER_SERVICE = Pattern.compile("(?:[0-9]+|global)(?:-v([1-9][0-9]{0,7}))?\\.(.+)");
-    private static final Pattern ESCAPES = Pattern.compile("(?:--[0-9a-f]{2})++");
+    private static final Pattern ESCAPE = Pattern.compile("--([0-9a-f]{2})|--u([0-9a-f]{4})");
 
     /** Empty if the volume is not a kept anonymous volume of this service. */
     public static Optional<AnonymousVolumeName> parse(String service, String volume) {
@@ -41,17 +40,20 @@ public record AnonymousVolumeName(int generation, Optional<String> path) {
                 + (generation == AnonymousVolumes.FIRST ? "" : "-v" + generation) + "." + encode(path);
     }
 
-    /** A slash becomes a dot. Other bytes that a name cannot contain, or that would be ambiguous, become {@code --XX}. */
+    /** A slash becomes a dot. Other characters that a name cannot contain, or that would be ambiguous, become {@code --XX} or {@code --uXXXX}. */
     static String encode(String path) {
-        var bytes = path.getBytes(StandardCharsets.UTF_8);
+        var characters = path.toCharArray();
         var text = new StringBuilder();
-        for (int at = 1; at < bytes.length; at++) {
-            if (bytes[at] == '/') {
+        for (int at = 1; at < characters.length; at++) {
+            if (characters[at] == '/') {
                 text.append('.');
-            } else if (isPlain(bytes[at]) || (bytes[at] == '-' && at + 1 < bytes.length && isPlain(bytes[at + 1]))) {
-                text.append((char) bytes[at]);
+            } else if (isPlain(characters[at])
+                    || (characters[at] == '-' && at + 1 < characters.length && isPlain(characters[at + 1]))) {
+                text.append(characters[at]);
+            } else if (characters[at] <= Byte.MAX_VALUE) {
+                text.append("--").append(HexFormat.of().toHexDigits((byte) characters[at]));
             } else {
-                text.append("--").append(HexFormat.of().toHexDigits(bytes[at]));
+                text.append("--u").append(HexFormat.of().toHexDigits(characters[at]));
             }
         }
         // String.hashCode is specified, so the name is the same in every version.
@@ -60,13 +62,13 @@ public record AnonymousVolumeName(int generation, Optional<String> path) {
                 : text.substring(0, PATH_LENGTH) + SHORTENED + HexFormat.of().toHexDigits(path.hashCode());
     }
 
-    private static boolean isPlain(byte one) {
+    private static boolean isPlain(char one) {
         return (one >= 'a' && one <= 'z') || (one >= 'A' && one <= 'Z') || (one >= '0' && one <= '9') || one == '_';
     }
 
     private static String decode(String text) {
-        return ESCAPES.matcher("/" + text.replace('.', '/'))
-                .replaceAll(escapes -> Matcher.quoteReplacement(
-                        new String(HexFormat.of().parseHex(escapes.group().replace("-", "")), StandardCharsets.UTF_8)));
+        return ESCAPE.matcher("/" + text.replace('.', '/'))
+                .replaceAll(escape -> Matcher.quoteReplacement(Character.toString(
+                        HexFormat.fromHexDigits(escape.group(1) == null ? escape.group(2) : escape.group(1)))));
     }
 }

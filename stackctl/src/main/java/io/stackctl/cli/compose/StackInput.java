@@ -16,6 +16,7 @@ import io.stackctl.cluster.Bytes;
 import io.stackctl.compose.Reading;
 import io.stackctl.compose.model.ComposeFile;
 import io.stackctl.convert.FileContent;
+import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.StackSpec;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -43,6 +44,11 @@ public final class StackInput {
 
     @Option(names = "--prune", description = "Prune services that are no longer referenced")
     private boolean prune;
+
+    @Option(
+            names = {"-V", "--renew-anon-volumes"},
+            description = "Give the services of a project new anonymous volumes instead of keeping their data")
+    private boolean renewAnonymousVolumes;
 
     @Option(
             names = "--resolve-image",
@@ -87,7 +93,9 @@ public final class StackInput {
         var deployed = ProjectBinds.hasBinds(file) ? deployedBinds(context, stack) : DeployedBinds.NONE;
         var binds = files.binds(file, converted.stack().orElseThrow(), deployed);
         nowHonoured.addAll(binds.listing());
-        var spec = binds.stack().orElseThrow();
+        var spec = reading == Reading.PROJECT
+                ? keepingAnonymousVolumes(binds.stack().orElseThrow())
+                : binds.stack().orElseThrow();
         var configs = contents(converted.configs());
         configs.putAll(binds.archives());
         return new Requests.Deploy(
@@ -101,7 +109,16 @@ public final class StackInput {
                 message,
                 GitRevision.of(Path.of(files.names().getFirst())),
                 registryAuth ? RegistryCredentials.of(context, images(spec)) : new TreeMap<>(),
-                conduct);
+                conduct.renewingAnonymousVolumes(renewAnonymousVolumes));
+    }
+
+    /** Any service may have anonymous volumes, because only the nodes see those of its image. */
+    private static StackSpec keepingAnonymousVolumes(StackSpec stack) {
+        return stack.withServices(stack.services().stream()
+                .map(service -> service.mode().job()
+                        ? service
+                        : AnonymousVolumes.kept(service, AnonymousVolumes.FIRST, List.of()))
+                .toList());
     }
 
     private static DeployedBinds deployedBinds(CommandContext context, String stack)

@@ -133,7 +133,9 @@ final class Preparation {
     private Created create(
             TaskAssignment task, List<NetworkAssignment> networks, List<FileBind> binds, TaskTemplate template)
             throws RuntimeFailure, InterruptedException {
-        var order = tools.sockets().redirect(ContainerDefinitions.of(task, tools.owner(), networks, binds, template));
+        var anonymous = new AnonymousMounts(tools, task);
+        var order = anonymous.inherit(tools.sockets()
+                .redirect(ContainerDefinitions.of(anonymous.task(), tools.owner(), networks, binds, template)));
         var complaint = MountRules.complaint(order.mounts());
         if (complaint.isPresent()) {
             throw new RuntimeFailure(Kind.REFUSED, complaint.get());

@@ -82,7 +82,8 @@ final class DeployRequests {
                 message.getKeep() == 0 ? Limits.STACK_REVISIONS : message.getKeep(),
                 message.getCanary() == 0
                         ? Optional.empty()
-                        : Optional.of(new CanarySize(message.getCanary(), message.getCanaryPercent())));
+                        : Optional.of(new CanarySize(message.getCanary(), message.getCanaryPercent())),
+                message.getRenewAnonymousVolumes());
     }
 
     private StackRequests.Deploy request(DeployRequest message, StackSpec stack) throws DecodeException {

@@ -1,0 +1,161 @@
+package io.stackctl.node.agent.task;
+
+import io.stackctl.node.docker.ContainerDefinition;
+import io.stackctl.node.docker.ContainerState;
+import io.stackctl.node.docker.EngineVolumes;
+import io.stackctl.node.docker.Labels;
+import io.stackctl.node.docker.LocalImage;
+import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.node.volume.VolumeDirectory;
+import io.stackctl.spec.AnonymousVolumes;
+import io.stackctl.spec.Immutable;
+import io.stackctl.spec.MountSpec;
+import io.stackctl.view.TaskAssignment;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/** Decides what backs the anonymous volumes of a container that is about to be created. */
+final class AnonymousMounts {
+    private final TaskRunnerContext tools;
+    private final TaskAssignment task;
+    private final SortedSet<String> paths;
+
+    AnonymousMounts(TaskRunnerContext tools, TaskAssignment assigned) throws RuntimeFailure {
+        var spec = assigned.spec();
+        var ofImage = AnonymousVolumes.uncovered(
+                spec,
+                tools.runtime()
+                        .image(spec.container().image())
+                        .map(LocalImage::volumes)
+                        .orElse(List.of()));
+        this.tools = tools;
+        this.task = new TaskAssignment(
+                assigned.key(),
+                assigned.version(),
+                assigned.slot(),
+                assigned.desired(),
+                AnonymousVolumes.withImagePaths(spec, ofImage),
+                assigned.addresses(),
+                assigned.files());
+        this.paths = new TreeSet<>(ofImage);
+        paths.addAll(AnonymousVolumes.declared(spec));
+        paths.addAll(AnonymousVolumes.paths(spec));
+    }
+
+    /** The assignment with the volumes of its image, of which the managers may not know yet. */
+    TaskAssignment task() {
+        return task;
+    }
+
+    /** Gives the container, which was defined from {@link #task}, the data that it is to inherit. */
+    ContainerDefinition inherit(ContainerDefinition container) throws RuntimeFailure {
+        if (paths.isEmpty()) {
+            return container;
+        }
+        int generation = AnonymousVolumes.generation(task.spec());
+        if (generation == 0) {
+            return continued(container);
+        }
+        var engine = tools.runtime().volumes();
+        if (generation == AnonymousVolumes.FIRST && engine.isPresent()) {
+            for (var mount : container.mounts()) {
+                if (mount instanceof MountSpec.Volume volume
+                        && paths.contains(AnonymousVolumes.clean(volume.target()))) {
+                    adopt(engine.get(), volume);
+                }
+            }
+        }
+        return container;
+    }
+
+    /** Moves the data of an earlier task's anonymous volume into the named volume, unless that has been used. */
+    private void adopt(EngineVolumes engine, MountSpec.Volume mount) throws RuntimeFailure {
+        var name = mount.name().orElseThrow();
+        if (!mount.onNodeDisk() || !engine.users(name).isEmpty()) {
+            return;
+        }
+        var path = AnonymousVolumes.clean(mount.target());
+        var earlier = predecessors().stream()
+                .flatMap(container ->
+                        Optional.ofNullable(container.anonymousVolumes().get(path)).stream())
+                .filter(AnonymousVolumes::isEngineName)
+                .findFirst();
+        var source = earlier.isPresent() ? engine.find(earlier.get()) : Optional.<EngineVolumes.Volume>empty();
+        if (source.isEmpty()) {
+            return;
+        }
+        try {
+            var target = VolumeDirectory.of(
+                    engine.ensure(name, mount.labels(), mount.maker().options()));
+            if (target.isEmpty()) {
+                VolumeDirectory.of(source.get()).moveTo(target);
+            }
+        } catch (IOException failure) {
+            throw new RuntimeFailure(
+                    RuntimeFailure.Kind.REFUSED,
+                    "cannot move the data at " + path + " from anonymous volume " + earlier.orElseThrow()
+                            + " to volume " + name + ": " + failure.getMessage());
+        }
+    }
+
+    /**
+     * Earlier versions did not record which services belong to a project. So the volumes of a container that they
+     * created pass to its replacements, until the service changes.
+     */
+    private ContainerDefinition continued(ContainerDefinition container) throws RuntimeFailure {
+        var version = Optional.of(Long.toString(task.version().value()));
+        var earlier = predecessors().stream()
+                .findFirst()
+                .filter(last -> !task.spec().mode().job()
+                        && last.label(Labels.VERSION).equals(version)
+                        && !last.label(Labels.ANONYMOUS_VOLUMES).equals(Optional.of(Labels.NEW_VOLUMES)));
+        if (earlier.isEmpty()) {
+            return container.withLabel(Labels.ANONYMOUS_VOLUMES, Labels.NEW_VOLUMES);
+        }
+        var mounts = new ArrayList<>(container.mounts());
+        earlier.get().anonymousVolumes().forEach((path, name) -> {
+            if (paths.contains(path)) {
+                boolean readOnly = mounts.stream().anyMatch(mount -> isAt(mount, path) && mount.readOnly());
+                mounts.removeIf(mount -> isAt(mount, path));
+                mounts.add(new MountSpec.Volume(
+                        Optional.of(name),
+                        path,
+                        readOnly,
+                        false,
+                        Optional.empty(),
+                        Immutable.emptyMap(),
+                        Optional.empty()));
+            }
+        });
+        return container.withMounts(mounts).withLabel(Labels.ANONYMOUS_VOLUMES, Labels.INHERITED_VOLUMES);
+    }
+
+    private static boolean isAt(MountSpec mount, String path) {
+        return AnonymousVolumes.clean(mount.target()).equals(path);
+    }
+
+    /** The slot's other containers that have run: a running one first, then the newest. */
+    private List<ContainerState> predecessors() throws RuntimeFailure {
+        var name = Labels.containerName(task);
+        var slot = name.substring(0, name.lastIndexOf('.') + 1);
+        var service = Optional.of(task.key().service().value());
+        var found = new ArrayList<ContainerState>();
+        for (var other : tools.runtime().containers()) {
+            if (other.name().startsWith(slot) && !other.name().equals(name)) {
+                tools.runtime()
+                        .inspect(other.container())
+                        .filter(state -> state.condition() != ContainerState.Condition.CREATED
+                                && state.label(Labels.SERVICE).equals(service))
+                        .ifPresent(found::add);
+            }
+        }
+        // The engine lists the newest container first, and the sort is stable.
+        found.sort(Comparator.comparing(state -> state.condition() != ContainerState.Condition.RUNNING));
+        return found;
+    }
+}

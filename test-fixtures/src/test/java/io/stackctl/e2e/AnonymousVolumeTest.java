@@ -1,0 +1,120 @@
+package io.stackctl.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.fixtures.Await;
+import io.stackctl.fixtures.Commands;
+import io.stackctl.fixtures.engine.EngineOptions;
+import io.stackctl.fixtures.engine.TestEngine;
+import io.stackctl.fixtures.engine.TestImages;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A service with one anonymous volume in its file and one in its image, on a real engine. */
+@Tag("e2e")
+class AnonymousVolumeTest {
+    private static final String IMAGE = "test/with-volume:1";
+
+    @TempDir
+    private Path root = Path.of("");
+
+    @Test
+    void aRunningServiceBecomesAProjectAndKeepsItsDataUntilItIsRenewed() throws Exception {
+        try (var engine = TestEngine.start(EngineOptions.withLiveRestore());
+                var node = Installation.founded(root, engine.host())) {
+            docker(engine, "create", "--name", "build", TestImages.BOX, "true");
+            docker(engine, "commit", "--change", "VOLUME /var/lib/.db/", "build", IMAGE);
+            docker(engine, "rm", "build");
+
+            // A plain stack loses the data at each update, and the plan says so once there is any.
+            good(node, "deploy", "-c", file(node, 1, "serve"), "demo");
+            assertThat(good(node, "diff", "-c", file(node, 2, "serve"), "demo")).doesNotContain("stackctl cp");
+            shell(node, "echo 1 > /var/lib/.db/rows");
+            assertThat(good(node, "diff", "-c", file(node, 2, "serve"), "demo"))
+                    .contains("stackctl cp demo_db:/var/lib/.db .")
+                    .doesNotContain("demo_db:/store");
+            shell(node, "echo a > /store/rows");
+
+            // The first deploy as a project fails, and rolls back to the spec of the plain stack.
+            var failed =
+                    node.ask("deploy", "--project", "--on-failure", "rollback", "-c", file(node, 2, "fail"), "demo");
+            assertThat(failed.code()).as(failed.all()).isEqualTo(3);
+            assertThat(rows(node)).isEqualTo("1 a");
+            shell(node, "echo 2 >> /var/lib/.db/rows");
+            good(node, "deploy", "--project", "-c", file(node, 3, "serve"), "demo");
+            assertThat(good(node, "volume", "ls", "--format", "{{.Name}} {{.Status}}")
+                            .lines())
+                    .containsExactly("demo_db.1.store current", "demo_db.1.var.lib.--2edb current");
+
+            node.killDaemon();
+            engine.crash();
+            engine.boot();
+            node.restartDaemon();
+            node.awaitDaemon();
+            Await.until(
+                    "the task is replaced",
+                    Duration.ofSeconds(60),
+                    () -> node.ask("exec", "demo_db", "true").code() == 0);
+            assertThat(rows(node)).isEqualTo("1 2 a");
+            assertThat(good(node, "run", "demo_db", "find", "/store", "/var/lib/.db"))
+                    .doesNotContain("rows");
+
+            assertThat(good(node, "deploy", "--project", "-V", "-c", file(node, 3, "serve"), "demo"))
+                    .contains("demo_db.1.store", "demo_db.1.var.lib.--2edb");
+            assertThat(rows(node)).isEmpty();
+            shell(node, "echo 3 > /var/lib/.db/rows");
+            good(node, "stop", "demo_db");
+            good(node, "start", "demo_db");
+            assertThat(rows(node)).isEqualTo("3");
+            good(node, "rollback", "demo");
+            assertThat(rows(node)).isEqualTo("1 2 a");
+
+            good(node, "rm", "--volumes", "--yes", "demo");
+            assertThat(good(node, "volume", "ls", "--quiet")).isEmpty();
+        }
+    }
+
+    private static String file(Installation node, int release, String behavior) throws IOException {
+        return node.write("compose.yaml", """
+                        services:
+                          db:
+                            image: %s
+                            command: [sh, -c, "[ %s = serve ] && exec sleep 100000"]
+                            environment: {RELEASE: "%d"}
+                            stop_signal: SIGKILL
+                            x-drain: 0s
+                            volumes: [/store]
+                            deploy:
+                              restart_policy: {condition: any, delay: 100ms}
+                              update_config: {monitor: 1s}
+                              rollback_config: {monitor: 100ms}
+                        """.formatted(IMAGE, behavior, release))
+                .toString();
+    }
+
+    private static String rows(Installation node) {
+        return shell(node, "echo $(cat /var/lib/.db/rows /store/rows 2>/dev/null)")
+                .strip();
+    }
+
+    private static String shell(Installation node, String script) {
+        return good(node, "exec", "demo_db", "--", "sh", "-c", script);
+    }
+
+    private static String good(Installation node, String... arguments) {
+        var ended = node.ask(arguments);
+        assertThat(ended.code()).as(ended.all()).isZero();
+        return ended.output() + ended.errors();
+    }
+
+    private static void docker(TestEngine engine, String... arguments) {
+        Commands.require(Stream.concat(
+                        Stream.of(Commands.path("docker", "docker.io"), "-H", engine.host()), Stream.of(arguments))
+                .toList());
+    }
+}
