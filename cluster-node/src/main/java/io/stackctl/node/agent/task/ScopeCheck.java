@@ -1,6 +1,7 @@
 package io.stackctl.node.agent.task;
 
 import io.stackctl.node.docker.EngineVolumes;
+import io.stackctl.node.docker.LocalImage;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.docker.RuntimeFailure.Kind;
 import io.stackctl.node.docker.image.ImageUsers;
@@ -29,13 +30,33 @@ record ScopeCheck(TaskRunnerContext tools, TaskAssignment task) {
         return task.spec().submitted().scope().map(SpecPolicy::new);
     }
 
-    /** {@code expanded} has one mount for each of the spec's, in the same order. */
-    void mounts(List<MountSpec> expanded) throws RuntimeFailure {
+    /**
+     * Runs before the container is created, because the engine then copies the image's files to its volumes. Runs again before it
+     * starts, because the image or a volume may have appeared in between.
+     */
+    void run() throws RuntimeFailure {
+        image(task.spec().container().image());
         var policy = policy();
-        var written = AnonymousVolumes.mounts(task.spec());
-        for (int i = 0; policy.isPresent() && i < written.size(); i++) {
+        if (policy.isPresent()) {
+            mounts(policy.get());
+        }
+    }
+
+    private void mounts(SpecPolicy policy) throws RuntimeFailure {
+        var ofImage = tools.runtime()
+                .image(task.spec().container().image())
+                .map(LocalImage::volumes)
+                .orElse(List.of());
+        var spec = AnonymousVolumes.withImagePaths(task.spec(), AnonymousVolumes.uncovered(task.spec(), ofImage));
+        var complete = new TaskAssignment(
+                task.key(), task.version(), task.slot(), task.desired(), spec, task.addresses(), task.files());
+        var template = new TaskTemplate(complete, tools.owner().node(), tools.runtime()::describe);
+        var expanded = ContainerDefinitions.of(complete, tools.owner(), List.of(), List.of(), template)
+                .mounts();
+        var written = AnonymousVolumes.mounts(spec);
+        for (int i = 0; i < written.size(); i++) {
             var mount = expanded.get(i);
-            var violations = policy.get().checkMount(task.spec().name(), written.get(i), mount, existing(mount));
+            var violations = policy.checkMount(task.spec().name(), written.get(i), mount, existing(mount));
             if (!violations.isEmpty()) {
                 throw new RuntimeFailure(
                         Kind.REFUSED, REFUSED + violations.getFirst().text());

@@ -190,12 +190,15 @@ public final class TaskRunner implements Runnable {
             return Next.SIGNAL;
         }
         waitsForPicture = true;
+        var scope = new ScopeCheck(tools, orders.assignment());
+        scope.run();
         return switch (preparation.step(orders.assignment())) {
             case Preparation.Progress.Waits(var message) -> {
                 tracker.says(message);
                 yield Next.SIGNAL;
             }
             case Preparation.Progress.Made(var created) -> {
+                scope.run();
                 var container = tools.runtime().inspect(created.container());
                 // The engine returns warnings only on creation, so keep the earlier warnings for an existing
                 // container.
