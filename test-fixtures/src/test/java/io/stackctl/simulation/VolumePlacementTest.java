@@ -316,7 +316,13 @@ class VolumePlacementTest {
         disk("n2").foreign.put("a_logs", Found.DATA);
         steps.deploy("web good:1 replicas=2 volume=data read-only", "log good:2 replicas=2 volume=logs read-only");
 
-        assertThat(volume("a_data").copies()).isEmpty();
+        assertThat(steps.world
+                        .state
+                        .volumes()
+                        .get("a_data")
+                        .map(LocalVolume::copies)
+                        .orElse(Immutable.emptyMap()))
+                .isEmpty();
         assertThat(nodes("log")).containsExactly("n2", "n2");
     }
 
