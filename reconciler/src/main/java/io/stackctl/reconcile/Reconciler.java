@@ -16,6 +16,7 @@ public final class Reconciler {
             new AnonymousVolumeRecorder(),
             new VolumeLocator(),
             new VolumeTransfers(),
+            new WriterHandover(),
             new Evacuator(),
             new Restarter(),
             new Replicator(),

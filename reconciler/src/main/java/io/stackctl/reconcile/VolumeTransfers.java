@@ -10,7 +10,7 @@ import java.util.Optional;
 final class VolumeTransfers implements Stage {
     @Override
     public void run(Draft draft) {
-        new WriterHandover().run(draft);
+
         if (draft.sweeps()) {
             draft.state().volumes().forEach(volume -> expire(draft, volume));
         }

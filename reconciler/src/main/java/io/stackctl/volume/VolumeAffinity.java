@@ -103,6 +103,9 @@ public final class VolumeAffinity {
         }
         // A further replica spreads, unless another service's data is what it needs.
         var sharers = sharers(needed);
+        if (sharers.isEmpty() && !replicasShare()) {
+            inherited(needed.getFirst()).filter(node -> holders.contains(node)).ifPresent(node -> sharers.add(node));
+        }
         int most = sharers.isEmpty() && writes() && !replicasShare() ? 1 : replicasPerNode();
         narrow(holders, node -> sharers.contains(node));
         holders.removeIf(node -> siblings.getOrDefault(node, 0) >= most || !allows(node));
@@ -116,6 +119,17 @@ public final class VolumeAffinity {
                                 .filter(Node::takesNewTasks)
                                 .isPresent());
         return mayNotFit ? new Nodes.Preferred(holders) : new Nodes.Only(holders, name);
+    }
+
+    /** The node of this slot's data under the name that the service had before a rename. */
+    private Optional<NodeId> inherited(LocalVolume volume) {
+        return volume.claims()
+                .keys()
+                .filter(other ->
+                        other.slot() == claim.slot() && !isOwn(other.service()) && !index.stays(other.service()))
+                .max(Comparator.comparing(
+                        other -> index.service(other.service()).isPresent()))
+                .flatMap(volume.claims()::get);
     }
 
     /** Of several copies, the one that the first replica of a writing service uses. */
@@ -213,13 +227,14 @@ public final class VolumeAffinity {
         return counts;
     }
 
-    /** The nodes where other existing services have their data in these volumes. */
+    /** The nodes where the other services that stay have their data in these volumes. */
     private SortedSet<NodeId> sharers(List<LocalVolume> volumes) {
         var nodes = new TreeSet<NodeId>();
         for (var volume : volumes) {
             index.users()
                     .pinned(volume.name())
-                    .filter(user -> !isOwn(user.spec().name()))
+                    .filter(user -> !isOwn(user.spec().name())
+                            && index.stays(user.spec().name()))
                     .forEach(user -> {
                         var inUse = VolumeRecords.inUse(state, index, user.spec());
                         volume.claims().forEach((other, node) -> {

@@ -2,6 +2,7 @@ package io.stackctl.volume;
 
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Service;
+import io.stackctl.release.Release;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -36,6 +37,15 @@ final class VolumeIndex {
             }
         }
         return Optional.ofNullable(services.get(name));
+    }
+
+    /** Whether the service exists, and is not waiting to be pruned. */
+    boolean stays(String name) {
+        return service(name)
+                .filter(service -> Release.of(state, service)
+                        .filter(release -> release.key(service.id()).isEmpty())
+                        .isEmpty())
+                .isPresent();
     }
 
     /** Whether an engine has a volume of this name that is not on its disk, whatever the specs say about it. */

@@ -2,6 +2,7 @@ package io.stackctl.simulation;
 
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
@@ -117,7 +118,7 @@ final class DataLedger implements Invariant {
                 + task.get().slot().suffix();
         var visible = new ArrayList<Entry>();
         for (var entry : entries.getOrDefault(replica, List.of())) {
-            var found = locate(spec, node, entry.path());
+            var found = locate(spec, task.get().slot(), node, entry.path());
             if (found.equals(Optional.of(entry.location()))) {
                 world.coverage.count(
                         entry.service().equals(spec.name()) ? "record read" : "record read after a rename");
@@ -142,7 +143,7 @@ final class DataLedger implements Invariant {
             for (var path : List.of(mount.target() + "/file", mount.target() + ServiceFile.NESTED + "/file")) {
                 boolean known = written.stream().anyMatch(entry -> entry.path().equals(path));
                 if (!known && !mount.readOnly()) {
-                    locate(spec, node, path)
+                    locate(spec, task.slot(), node, path)
                             .ifPresent(location ->
                                     written.add(new Entry(++records, spec.name(), task.spec(), path, location)));
                 }
@@ -151,8 +152,8 @@ final class DataLedger implements Invariant {
     }
 
     /** Empty if the path is not in a volume that keeps its data. A global service's slot never changes its node. */
-    private Optional<Location> locate(ServiceSpec spec, NodeId node, String path) {
-        return DataStays.volumes(spec)
+    private Optional<Location> locate(ServiceSpec spec, Slot slot, NodeId node, String path) {
+        return DataStays.volumes(spec, slot)
                 .filter(mount -> path.startsWith(mount.target() + "/"))
                 .max(Comparator.comparingInt(mount -> mount.target().length()))
                 .filter(mount -> !mount.disposable())

@@ -3,8 +3,10 @@ package io.stackctl.simulation;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskKey;
+import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.RunOnce;
@@ -33,6 +35,9 @@ final class DataStays implements Invariant {
     /** Volumes with copies in use that {@link #used} no longer lists. */
     private final Set<String> partlyKnown = new TreeSet<>();
 
+    /** The node of each volume that had data before the cluster knew it, until a task is placed with it. */
+    private final Map<String, NodeId> preexisting = new TreeMap<>();
+
     private boolean failover;
     private boolean everFailedOver;
     private int dataSets;
@@ -44,9 +49,20 @@ final class DataStays implements Invariant {
             used.clear();
         }
         everFailedOver |= enabled;
+        preexisting.clear();
+    }
+
+    void created(String volume, NodeId node) {
+        preexisting.put(volume, node);
+    }
+
+    /** The simulated request did not ask every node for its volumes. */
+    void unsurveyed() {
+        preexisting.clear();
     }
 
     void forgotten(String volume) {
+        preexisting.remove(volume);
         used(volume).clear();
         partlyKnown.add(volume);
     }
@@ -57,12 +73,13 @@ final class DataStays implements Invariant {
             boolean runs = task.phase() == Phase.RUNNING && task.node().equals(Optional.of(from));
             Violation.unless(
                     !runs
-                            || volumes(world.state.spec(task.spec()))
+                            || volumes(world.state.spec(task.spec()), task.slot())
                                     .noneMatch(mount -> name(mount).equals(volume)),
                     "volume %s was copied while %s used it",
                     volume,
                     task);
         }
+        preexisting.remove(volume);
         disk(volume).put(to, data(volume, from));
         disk(volume).put(from, ++dataSets);
     }
@@ -92,6 +109,7 @@ final class DataStays implements Invariant {
     private void check(World world, Task task) {
         var spec = world.state.spec(task.spec());
         if (failover || spec.mode().onEachNode()) {
+            volumes(spec, task.slot()).map(DataStays::name).forEach(preexisting::remove);
             return;
         }
         var source = RunOnce.source(spec);
@@ -100,15 +118,21 @@ final class DataStays implements Invariant {
                 .isPresent()) {
             return;
         }
-        volumes(spec).filter(mount -> !mount.disposable()).forEach(mount -> {
+        volumes(spec, task.slot()).filter(mount -> !mount.disposable()).forEach(mount -> {
             var volume = name(mount);
+            var home = preexisting.remove(volume);
+            Violation.unless(
+                    home == null || task.node().equals(Optional.of(home)),
+                    "%s ignores the existing volume %s",
+                    task,
+                    volume);
             int found = data(volume, task.node().orElseThrow());
             var replica = spec.name() + "." + task.slot().suffix();
             boolean once = source.isPresent() || spec.mode().job();
             var own = once ? null : used(volume).get(replica);
             if (own != null) {
                 Violation.unless(own == found, "%s starts without its data in %s: %s", replica, volume, task);
-            } else if (once && volumes(spec).count() == 1) {
+            } else if (once && volumes(spec, task.slot()).count() == 1) {
                 Violation.unless(
                         used(volume).isEmpty()
                                 || used(volume).containsValue(found)
@@ -143,9 +167,24 @@ final class DataStays implements Invariant {
         return used.computeIfAbsent(volume, _ -> new TreeMap<>());
     }
 
+    /** The slot's volumes that outlive a task, under the names that the agent gives to the engine. */
+    static Stream<MountSpec.Volume> volumes(ServiceSpec spec, Slot slot) {
+        return volumes(spec)
+                .map(mount -> new MountSpec.Volume(
+                        mount.name().map(name -> name.replace("{{.Task.Slot}}", slot.suffix())),
+                        mount.target(),
+                        mount.readOnly(),
+                        mount.noCopy(),
+                        mount.subpath(),
+                        mount.labels(),
+                        mount.driver()));
+    }
+
     static Stream<MountSpec.Volume> volumes(ServiceSpec spec) {
         // The model treats a stack's one data directory, /srv/STACK, as the volume that records its location.
-        return spec.container().mounts().stream()
+        return AnonymousVolumes.mounts(spec).stream()
+                .filter(mount -> !(mount instanceof MountSpec.Volume volume
+                        && volume.name().isEmpty()))
                 .map(mount -> mount instanceof MountSpec.Bind bind
                         ? new MountSpec.Volume(
                                 Optional.of(

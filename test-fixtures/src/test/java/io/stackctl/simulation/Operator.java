@@ -78,6 +78,7 @@ final class Operator {
                 done(() -> {
                     model(file.stack()).dockerDeploy();
                     ledger.deployedWithDocker(file);
+                    volumes.model.unsurveyed();
                     if (prune) {
                         writers.deployed(world.leader.asked(), file, true);
                     } else {
@@ -106,6 +107,8 @@ final class Operator {
                         .isPresent();
             case OperatorCommand.MoveVolume move -> volumes.move(move);
             case OperatorCommand.ForgetVolume(var volume) -> volumes.forget(volume);
+            case OperatorCommand.CreateVolume(var volume, int node) -> volumes.create(volume, node);
+            case OperatorCommand.LoseVolume(var volume) -> volumes.lose(volume);
             case OperatorCommand.VolumeFailover(var enabled) -> volumes.failover(enabled);
             case OperatorCommand.Scoped(var call) -> scoped.run(call);
             case OperatorCommand.ChangeLeader _ -> done(world.leader::change);
@@ -148,6 +151,9 @@ final class Operator {
 
     private boolean deploy(OperatorCommand.Deploy deploy) {
         var model = model(deploy.file().stack());
+        if (deploy.reviewed() || world.agents.values().stream().anyMatch(agent -> !agent.up())) {
+            volumes.model.unsurveyed();
+        }
         var before = world.leader.asked();
         var deployed = handlers.deploy(deploy);
         deployed.ifPresent(reply -> {

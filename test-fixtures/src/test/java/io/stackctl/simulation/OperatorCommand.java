@@ -58,6 +58,12 @@ sealed interface OperatorCommand {
 
     record ForgetVolume(String volume) implements OperatorCommand {}
 
+    /** Creates a volume with data on one node, outside the cluster. */
+    record CreateVolume(String volume, int node) implements OperatorCommand {}
+
+    /** The volume's current copy disappears from its engine. */
+    record LoseVolume(String volume) implements OperatorCommand {}
+
     record VolumeFailover(boolean enabled) implements OperatorCommand {}
 
     /** A request of a client with the deploy role. */

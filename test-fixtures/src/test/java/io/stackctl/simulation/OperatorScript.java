@@ -60,6 +60,9 @@ final class OperatorScript {
     }
 
     private List<OperatorCommand> generate() {
+        if (volumes && storage.nextInt(4) == 0) {
+            script.add(new OperatorCommand.CreateVolume("a_data", storage.nextInt(3)));
+        }
         script.add(deploy("a"));
         script.add(new OperatorCommand.Wait(oneIn(4) ? random.nextInt(8_000) : 25_000));
         if (oneIn(8)) {
@@ -116,11 +119,12 @@ final class OperatorScript {
                 .map(ServiceFile::volume)
                 .toList();
         var volume = stack + "_" + (mounted.isEmpty() ? "data" : mounted.get(storage.nextInt(mounted.size())));
-        return switch (storage.nextInt(10)) {
+        return switch (storage.nextInt(11)) {
             case 0 -> new OperatorCommand.VolumeFailover(storage.nextBoolean());
             case 1, 2 -> new OperatorCommand.ForgetVolume(volume);
             case 3, 4 -> new OperatorCommand.Drain(storage.nextInt(3), storage.nextInt(4) > 0);
             case 5 -> new OperatorCommand.Faults(15);
+            case 6 -> new OperatorCommand.LoseVolume(volume);
             default -> new OperatorCommand.MoveVolume(volume, storage.nextInt(3), storage.nextInt(3) == 0);
         };
     }
@@ -221,6 +225,7 @@ final class OperatorScript {
         service.startFirst = oneIn(4);
         service.rollsBack = oneIn(4);
         service.project = volumes && binds;
+        service.anonymous = service.project && project.nextBoolean();
         for (int i = volumes ? storage.nextInt(3) : 0; i > 0; i--) {
             var volume = VOLUMES.get(storage.nextInt(VOLUMES.size()));
             service.volumes.add(binds && volume.equals("logs") ? ServiceFile.DATA_DIRECTORY : volume);

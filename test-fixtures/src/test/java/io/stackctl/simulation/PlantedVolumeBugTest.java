@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.spec.AnonymousVolumes;
+import io.stackctl.spec.ServiceSpec;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -48,15 +50,39 @@ class PlantedVolumeBugTest {
                 .isTrue();
     }
 
-    private static ClusterState withoutMounts(ClusterState state) {
+    @Test
+    void aReconcilerThatDoesNotTrackAnonymousVolumesIsFound() {
+        assertThat(isFound(
+                        DataLedger.class,
+                        "path=/anonymous/",
+                        scenario -> scenario.world.leader.sees =
+                                state -> withSpecs(state, spec -> AnonymousVolumes.kept(spec, 0, List.of()))))
+                .isTrue();
+    }
+
+    @Test
+    void aPlannerThatIgnoresAnExistingVolumeIsFound() {
+        assertThat(isFound(
+                        DataStays.class,
+                        "ignores the existing volume",
+                        scenario -> scenario.world.invariants.add(new Invariant() {
+                            @Override
+                            public void afterStep(World world) {
+                                world.agents.values().forEach(agent -> agent.volumes.foreign.clear());
+                            }
+                        })))
+                .isTrue();
+    }
+
+    private static ClusterState withSpecs(ClusterState state, UnaryOperator<ServiceSpec> change) {
         return state.with(state.specs()
                 .keys()
-                .<Change>map(key -> {
-                    var spec = state.spec(key);
-                    return new Change.PutSpec(
-                            key, spec.withContainer(spec.container().withMounts(List.of())));
-                })
+                .<Change>map(key -> new Change.PutSpec(key, change.apply(state.spec(key))))
                 .toList());
+    }
+
+    private static ClusterState withoutMounts(ClusterState state) {
+        return withSpecs(state, spec -> spec.withContainer(spec.container().withMounts(List.of())));
     }
 
     private static boolean isFound(UnaryOperator<ClusterState> bug) {

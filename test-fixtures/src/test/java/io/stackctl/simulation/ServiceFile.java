@@ -1,6 +1,7 @@
 package io.stackctl.simulation;
 
 import io.stackctl.fixtures.SpecBuilder;
+import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.Constraint;
 import io.stackctl.spec.ContainerSpec;
 import io.stackctl.spec.DataDirectory;
@@ -68,6 +69,9 @@ final class ServiceFile {
     /** Its mounts, as {@code VOLUME} or {@code VOLUME:TARGET}. The volume named {@code cache} is disposable. */
     SortedSet<String> volumes = new TreeSet<>();
 
+    /** Whether it has an anonymous volume, which only a project keeps. */
+    boolean anonymous;
+
     /** The volumes that the file declares as external. */
     SortedSet<String> external = new TreeSet<>();
 
@@ -100,6 +104,7 @@ final class ServiceFile {
         copy.rollsBack = rollsBack;
         copy.volumes = new TreeSet<>(volumes);
         copy.external = new TreeSet<>(external);
+        copy.anonymous = anonymous;
         copy.readOnly = readOnly;
         copy.project = project;
         copy.node = node;
@@ -144,7 +149,9 @@ final class ServiceFile {
         if (upload != 0) {
             configs.add(file(archiveName(stack, name)));
         }
-        return labelled(spec.withContainer(mounting(spec.container(), stack).withFiles(secrets, configs)), stack);
+        var labeled =
+                labelled(spec.withContainer(mounting(spec.container(), stack).withFiles(secrets, configs)), stack);
+        return project ? AnonymousVolumes.kept(labeled, AnonymousVolumes.FIRST, List.of()) : labeled;
     }
 
     static String volume(String mount) {
@@ -204,6 +211,16 @@ final class ServiceFile {
                     Immutable.sorted(labels),
                     Optional.empty()));
         }
+        if (anonymous) {
+            mounts.add(new MountSpec.Volume(
+                    Optional.empty(),
+                    "/anonymous",
+                    false,
+                    false,
+                    Optional.empty(),
+                    Immutable.emptyMap(),
+                    Optional.empty()));
+        }
         return container.withMounts(mounts).withLabels(containerLabels);
     }
 
@@ -260,6 +277,7 @@ final class ServiceFile {
                 + volumes.stream().map(" volume="::concat).collect(Collectors.joining())
                 + external.stream().map(" external="::concat).collect(Collectors.joining())
                 + (formerName.isEmpty() ? "" : " was=" + formerName)
+                + (anonymous ? " anonymous" : "")
                 + (readOnly ? " read-only" : "") + (upload == 0 ? "" : " upload=" + upload)
                 + (project ? " project" : "") + (node.isEmpty() ? "" : " node=" + node)
                 + (startFirst ? " start-first" : "")

@@ -13,6 +13,10 @@ record StorageEdits(SplittableRandom random) {
     void apply(SortedMap<String, ServiceFile> services) {
         var name = any(List.copyOf(services.keySet()));
         var service = Objects.requireNonNull(services.get(name));
+        if (service.project && random.nextInt(8) == 0) {
+            service.anonymous = !service.anonymous;
+            return;
+        }
         if (service.volumes.isEmpty()) {
             service.volumes.add(any(VOLUMES));
             return;

@@ -2,9 +2,12 @@ package io.stackctl.simulation;
 
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.volume.VolumeAdoption;
+import io.stackctl.volume.VolumeCondition;
 import io.stackctl.volume.VolumeOperations;
 import io.stackctl.volume.VolumeOperations.Outcome;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 
 /** Runs the {@code volume} commands against the simulated cluster, and tells {@link DataStays} what they did. */
@@ -27,12 +30,34 @@ final class VolumeCommands {
         return true;
     }
 
+    boolean create(String volume, int node) {
+        var agent = world.agents.get(new NodeId("n" + node));
+        if (agent == null) {
+            return false;
+        }
+        agent.volumes.foreign.put(volume, VolumeAdoption.Found.DATA);
+        model.created(volume, agent.node());
+        return true;
+    }
+
+    /** Tasks that are already prepared keep their volume, as the engine does not delete one that a container holds. */
+    boolean lose(String volume) {
+        var agent = location(volume).map(node -> world.agents.get(node));
+        agent.ifPresent(found -> found.volumes.lost.put(volume, VolumeCondition.MISSING));
+        return agent.isPresent();
+    }
+
+    private boolean isLost(String volume, NodeId node) {
+        return Objects.requireNonNull(world.agents.get(node)).volumes.lost.containsKey(volume);
+    }
+
     boolean forget(String volume) {
         boolean done = location(volume)
                 .filter(node -> apply(VolumeOperations.forget(world.leader.asked(), volume, node)))
                 .isPresent();
         if (done) {
             model.forgotten(volume);
+            world.agents.values().forEach(agent -> agent.volumes.lost.remove(volume));
         }
         return done;
     }
@@ -43,6 +68,7 @@ final class VolumeCommands {
         var id = world.leader.newId();
         var from = location(move.volume());
         if (from.isEmpty()
+                || isLost(move.volume(), from.get())
                 || !apply(VolumeOperations.beginMove(
                         world.leader.asked(), move.volume(), from.get(), to, id, world.now))) {
             return false;

@@ -38,6 +38,21 @@ class WriterHandoverTest {
     }
 
     @Test
+    void eachReplicaOfARenamedServiceGetsTheCopyOfItsSlot() {
+        steps.deploy("db good:1 replicas=3 volume=data");
+        steps.deploy(
+                "db good:1 replicas=2 volume=data",
+                "filler good:3 replicas=3 node=" + nodes("a_db").get(1));
+        var before = nodes("a_db");
+
+        steps.deploy("postgres good:2 replicas=3 volume=data", "filler good:3 replicas=3 node=" + before.get(1));
+
+        assertThat(nodes("a_postgres"))
+                .startsWith(before.toArray(String[]::new))
+                .doesNotHaveDuplicates();
+    }
+
+    @Test
     void aFailedRenameIsReportedAsRolledBackOnlyWhenTheOldServiceRunsAgain() {
         steps.deploy(DB);
 
@@ -131,5 +146,11 @@ class WriterHandoverTest {
 
     private List<TaskKey> tasks(String service) {
         return runningTasks(service).stream().map(Task::key).toList();
+    }
+
+    private List<String> nodes(String service) {
+        return runningTasks(service).stream()
+                .map(task -> task.node().orElseThrow().value())
+                .toList();
     }
 }
