@@ -48,13 +48,16 @@ final class DataLosses {
                                 .orElse(""));
         for (var service : draft.planned) {
             service.before()
-                    .ifPresentOrElse(live -> finder.changed(live, service.spec()), () -> finder.created(service));
+                    .ifPresentOrElse(
+                            live -> finder.changed(live, service.spec()),
+                            () -> finder.created(draft.spec().name(), service));
         }
         draft.steps.stream()
                 .filter(step ->
                         step instanceof PlanStep.Remove && step.subject().kind() == ObjectKind.SERVICE)
                 .flatMap(step -> Owners.service(draft.state(), step.subject().name()).stream())
                 .forEach(finder::removed);
+        finder.losses.addAll(CopyLosses.of(draft.state(), draft.planned));
         return finder.result();
     }
 
@@ -74,7 +77,7 @@ final class DataLosses {
         var wanted = AnonymousVolumes.resolved(planned);
         for (var running : specsInUse(live)) {
             if (!running.container().equals(wanted.container())) {
-                MountedData.of(running).forEach(data -> compare(live, running, data, wanted));
+                MountContent.of(running).forEach(data -> compare(live, running, data, wanted));
             }
         }
     }
@@ -94,16 +97,16 @@ final class DataLosses {
                 .toList();
     }
 
-    private void compare(Service live, ServiceSpec running, MountedData data, ServiceSpec wanted) {
+    private void compare(Service live, ServiceSpec running, MountContent data, ServiceSpec wanted) {
         // Scaling down keeps the volumes of the highest replicas for later.
         boolean scales = running.mode() instanceof Mode.Replicated && wanted.mode() instanceof Mode.Replicated;
-        var after = MountedData.of(scales ? wanted.withMode(running.mode()) : wanted);
+        var after = MountContent.of(scales ? wanted.withMode(running.mode()) : wanted);
         if (after.stream().noneMatch(other -> data.sameAt(data.target(), other)) && !nowDisposable(data, wanted)) {
             detached(live, data, after);
             return;
         }
         for (var mount : wanted.container().mounts()) {
-            var path = MountedData.clean(mount.target());
+            var path = MountContent.clean(mount.target());
             boolean same = after.stream().anyMatch(other -> other.target().equals(path) && data.sameAt(path, other));
             if (!same && !path.equals(data.target()) && visible(data, path, running)) {
                 add(DataLoss.Kind.HIDDEN, live, path, data, hiding(data), Optional.empty());
@@ -111,24 +114,24 @@ final class DataLosses {
         }
     }
 
-    private static boolean nowDisposable(MountedData data, ServiceSpec wanted) {
+    private static boolean nowDisposable(MountContent data, ServiceSpec wanted) {
         return VolumeWarnings.named(wanted)
                 .anyMatch(volume -> volume.disposable()
                         && volume.name().equals(Optional.of(data.volume()))
-                        && MountedData.clean(volume.target()).equals(data.target()));
+                        && MountContent.clean(volume.target()).equals(data.target()));
     }
 
     /** Whether the spec's containers see the data at the path, and not another mount. */
-    private static boolean visible(MountedData data, String path, ServiceSpec spec) {
+    private static boolean visible(MountContent data, String path, ServiceSpec spec) {
         return data.covers(path)
                 && spec.container().mounts().stream()
                         .map(MountSpec::target)
-                        .map(MountedData::clean)
+                        .map(MountContent::clean)
                         .noneMatch(target ->
                                 target.length() > data.target().length() && (path + "/").startsWith(target + "/"));
     }
 
-    private void detached(Service live, MountedData data, List<MountedData> after) {
+    private void detached(Service live, MountContent data, List<MountContent> after) {
         var moved = after.stream()
                 .filter(other -> other.volume().equals(data.volume()))
                 .findFirst();
@@ -159,11 +162,11 @@ final class DataLosses {
                 .map(PlannedService::spec)
                 .toList();
         for (var running : specsInUse(live)) {
-            for (var data : MountedData.of(running)) {
+            for (var data : MountContent.of(running)) {
                 var heir = created.stream()
                         .filter(spec -> mounts(spec, data.volume()))
                         .max(Comparator.comparing(spec ->
-                                MountedData.of(spec).stream().anyMatch(other -> data.sameAt(data.target(), other))));
+                                MountContent.of(spec).stream().anyMatch(other -> data.sameAt(data.target(), other))));
                 if (heir.isPresent()) {
                     compare(live, running, data, AnonymousVolumes.resolved(heir.get()));
                 } else if (!stillMounted(data.volume())
@@ -177,15 +180,19 @@ final class DataLosses {
 
     private static boolean hasMountAt(ServiceSpec spec, String path) {
         return spec.container().mounts().stream()
-                .anyMatch(mount -> MountedData.clean(mount.target()).equals(path));
+                .anyMatch(mount -> MountContent.clean(mount.target()).equals(path));
     }
 
     /** After {@code rm}, only the claims show which volumes a service of this name had. */
-    private void created(PlannedService service) {
+    private void created(String stack, PlannedService service) {
         var name = service.spec().name();
-        var mounted = MountedData.of(service.spec());
+        var mounted = MountContent.of(service.spec());
+        // Stack a_b may have had a service with the same full name as service b_c of stack a.
         var claimed = state.volumes()
                 .values()
+                .filter(volume -> volume.owner()
+                        .filter(owner -> !owner.isEmpty() && !owner.equals(stack))
+                        .isEmpty())
                 .filter(volume -> volume.claims().contains(new LocalVolume.Claim(name, 1)))
                 .toList();
         for (var volume : claimed) {
@@ -193,7 +200,7 @@ final class DataLosses {
                     .filter(mount -> mount.volume().equals(volume.name()))
                     .findFirst();
             if (data.isEmpty()) {
-                var unmounted = new MountedData(
+                var unmounted = new MountContent(
                         "", volume.name(), "", false, !volume.name().contains("_path."));
                 var cause =
                         "an earlier service of this name used volume " + volume.name() + ", which is not mounted now";
@@ -218,7 +225,7 @@ final class DataLosses {
         }
     }
 
-    private static String hiding(MountedData data) {
+    private static String hiding(MountContent data) {
         return "a new mount hides any files that volume " + data.volume() + " has there";
     }
 
@@ -227,7 +234,7 @@ final class DataLosses {
     }
 
     private static boolean mounts(ServiceSpec spec, String volume) {
-        return MountedData.of(spec).stream().anyMatch(data -> data.volume().equals(volume));
+        return MountContent.of(spec).stream().anyMatch(data -> data.volume().equals(volume));
     }
 
     /** Adds nothing for a volume that no task has used yet. */
@@ -235,9 +242,9 @@ final class DataLosses {
             DataLoss.Kind kind,
             Service live,
             String path,
-            MountedData data,
+            MountContent data,
             String cause,
-            Optional<MountedData> successor) {
+            Optional<MountContent> successor) {
         var nodes = new TreeSet<NodeId>();
         state.volumes().get(data.volume()).ifPresent(volume -> nodes.addAll(volume.nodes()));
         boolean located = !nodes.isEmpty();
@@ -264,10 +271,10 @@ final class DataLosses {
             DataLoss.Kind kind,
             String service,
             String path,
-            MountedData data,
+            MountContent data,
             SortedSet<NodeId> nodes,
             String cause,
-            Optional<MountedData> successor) {
+            Optional<MountContent> successor) {
         var names = nodes.stream()
                 .map(node -> VolumeReasons.name(state, node))
                 .sorted()
@@ -276,7 +283,8 @@ final class DataLosses {
                 new DataLoss(kind, service, path, data.volume(), names, cause, recovery(kind, data, names, successor)));
     }
 
-    private String recovery(DataLoss.Kind kind, MountedData data, List<String> nodes, Optional<MountedData> successor) {
+    private String recovery(
+            DataLoss.Kind kind, MountContent data, List<String> nodes, Optional<MountContent> successor) {
         if (!isWhole(data) || nodes.size() != 1) {
             return data.target().isEmpty() ? "stackctl volume inspect " + data.volume() : undo;
         }
@@ -288,7 +296,7 @@ final class DataLosses {
                 .orElse(export + "-o " + data.volume() + ".tar " + data.volume());
     }
 
-    private static boolean isWhole(MountedData data) {
+    private static boolean isWhole(MountContent data) {
         return data.transferable()
                 && data.subpath().isEmpty()
                 && PLAIN.matcher(data.volume()).matches();

@@ -62,7 +62,7 @@ final class LeftoverWriterCheck {
         return spec.container().mounts().stream()
                 .filter(_ -> !spec.mode().job())
                 .flatMap(mount -> WrittenStorage.of(spec, mount, new Slot.Replica(1)).stream()
-                        .map(storage -> new Write(storage, MountedData.clean(mount.target()))))
+                        .map(storage -> new Write(storage, MountContent.clean(mount.target()))))
                 .toList();
     }
 }

@@ -104,8 +104,7 @@ public final class StackPlanner {
                 Stream.concat(warnings(draft, after, placement).stream(), preDeploys.warnings.stream())
                         .toList(),
                 changes,
-                Stream.concat(DataLosses.of(draft).stream(), CopyLosses.of(draft.state(), draft.planned).stream())
-                        .toList());
+                DataLosses.of(draft));
     }
 
     /**

@@ -131,15 +131,16 @@ final class Writers {
         if ((!rank.departs() && startsFirst(one)) || (!otherRank.departs() && startsFirst(other))) {
             return false;
         }
+        if ((rank.departs() && predates(other, one)) || (otherRank.departs() && predates(one, other))) {
+            return false;
+        }
         if (rank == Rank.REMOVED || otherRank == Rank.REMOVED) {
             return true;
         }
         // A pre-deploy command or a run is meant to work beside the service's running tasks.
         return RunOnce.source(draft.spec(one)).isEmpty()
                 && RunOnce.source(draft.spec(other)).isEmpty()
-                && !declaredTogether(one, other, storage)
-                && !(rank.departs() && predates(other, one))
-                && !(otherRank.departs() && predates(one, other));
+                && !declaredTogether(one, other, storage);
     }
 
     private boolean startsFirst(Task task) {
@@ -167,7 +168,8 @@ final class Writers {
         var since = isPruned(leaving)
                 ? stack(leaving).flatMap(Stack::current).orElseThrow().at()
                 : leaving.updatedAt();
-        return (service.stack().isEmpty() || !service.stack().equals(leaving.stack()))
+        return !service.removing()
+                && (service.stack().isEmpty() || !service.stack().equals(leaving.stack()))
                 && service.updatedAt().isBefore(since);
     }
 

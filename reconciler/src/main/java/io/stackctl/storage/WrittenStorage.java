@@ -1,10 +1,17 @@
 package io.stackctl.storage;
 
+import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.Slot;
+import io.stackctl.cluster.TaskId;
+import io.stackctl.cluster.TaskKey;
 import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.MountSpec;
+import io.stackctl.spec.Platform;
 import io.stackctl.spec.ServiceSpec;
-import io.stackctl.volume.VolumeMount;
+import io.stackctl.template.GoTemplate;
+import io.stackctl.template.TemplateException;
+import io.stackctl.view.TaskPlaceholders;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -19,6 +26,8 @@ public record WrittenStorage(String name, boolean local) {
     /** The host's sockets, devices and settings, which services commonly bind without {@code :ro}. */
     private static final Pattern SYSTEM = Pattern.compile("/|/(dev|proc|sys|run|etc|var/run)(/.*)?|/(tmp|var/log)/?");
 
+    private static final long TEMPLATE_WORK = 10_000;
+
     public static List<WrittenStorage> of(ServiceSpec spec, Slot slot) {
         return AnonymousVolumes.mounts(spec).stream()
                 .flatMap(mount -> of(spec, mount, slot).stream())
@@ -31,24 +40,27 @@ public record WrittenStorage(String name, boolean local) {
         }
         if (mount instanceof MountSpec.Bind bind
                 && !SYSTEM.matcher(bind.source()).matches()) {
-            return Optional.of(new WrittenStorage(bind.source().replaceAll("/$", ""), true));
+            return Optional.of(
+                    new WrittenStorage(expanded(bind.source(), spec, slot).replaceAll("/$", ""), true));
         }
         return mount instanceof MountSpec.Volume volume && volume.name().isPresent()
-                ? Optional.of(new WrittenStorage(expandedName(spec, volume, slot), volume.onNodeDisk()))
+                ? Optional.of(new WrittenStorage(expanded(volume.name().get(), spec, slot), volume.onNodeDisk()))
                 : Optional.empty();
     }
 
-    /** A name that depends on the node or on an ID stays a template. */
-    private static String expandedName(ServiceSpec spec, MountSpec.Volume volume, Slot slot) {
-        var name = volume.name().orElseThrow();
-        if (!name.contains("{{")) {
-            return name;
+    /** Rivals are compared on one node, so any node will do. The service's name stands in for its ID and its tasks' IDs. */
+    private static String expanded(String text, ServiceSpec spec, Slot slot) {
+        if (!text.contains("{{")) {
+            return text;
         }
-        var resolved = AnonymousVolumes.resolved(spec);
-        return VolumeMount.of(resolved.withContainer(resolved.container().withMounts(List.of(volume))), slot).stream()
-                .map(VolumeMount::name)
-                .findFirst()
-                .orElse(name);
+        var task = new TaskKey(new ServiceId(spec.name()), new TaskId(spec.name()));
+        var data = TaskPlaceholders.data(task, slot, spec, new NodeId("NODE"), "NODE", new Platform("OS", "ARCH"));
+        try {
+            return GoTemplate.parse(text, TaskPlaceholders.FUNCTIONS).applyStrictly(data, TEMPLATE_WORK);
+        } catch (TemplateException _) {
+            // The agent rejects the task, so it writes nothing that another service could have.
+            return spec.name() + "/" + text;
+        }
     }
 
     public boolean isWrittenBy(ServiceSpec spec, Slot slot) {

@@ -121,6 +121,15 @@ class DataLossesTest {
     }
 
     @Test
+    void aVolumeOfAnotherStackIsNotNamed() {
+        deploys.change(new Change.PutVolume(located("data")
+                .with(new LocalVolume.Claim("demo_x_db", 1), NODE)
+                .ownedBy("demo_x")));
+
+        assertThat(losses(stack(service("x_db")))).isEmpty();
+    }
+
+    @Test
     void aRollbackNamesWhatWasWrittenSinceTheVolumeChanged() {
         running(stack(service("db", DATA)), "data");
         running(stack(service("db", volume("pgdata", "/data"))), "pgdata");

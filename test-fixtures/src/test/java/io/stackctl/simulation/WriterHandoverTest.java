@@ -125,6 +125,18 @@ class WriterHandoverTest {
         assertThat(steps.outcome()).isInstanceOf(Verdict.Converged.class);
     }
 
+    @Test
+    void servicesWhoseTemplatesGiveDifferentVolumesDoNotWaitForEachOther() {
+        var volume = " replicas=1 node=n0 volume={{.Service.Name}}-{{.Node.ID}}:/data";
+        steps.world.invariants.removeIf(invariant -> invariant instanceof OneWriter || invariant instanceof DataLedger);
+        steps.deploy("db good:1" + volume);
+        var before = tasks("a_db");
+
+        steps.deploy("postgres broken:2" + volume);
+
+        assertThat(tasks("a_db")).isEqualTo(before);
+    }
+
     private static OperatorCommand deploy(boolean prune, OnFailure onFailure, String service) {
         return new OperatorCommand.Deploy(file("a", service), prune, 0, Optional.of(onFailure), false, false, 0);
     }

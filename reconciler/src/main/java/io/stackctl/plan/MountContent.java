@@ -18,25 +18,25 @@ import java.util.stream.Collectors;
  * @param subpath the mounted directory of the volume; empty for its root
  * @param transferable whether {@code volume export} and {@code volume import} work on it
  */
-record MountedData(String target, String volume, String subpath, boolean readOnly, boolean transferable) {
+record MountContent(String target, String volume, String subpath, boolean readOnly, boolean transferable) {
     /** Leaves out disposable volumes, and host paths that are not known to hold data. */
-    static List<MountedData> of(ServiceSpec service) {
+    static List<MountContent> of(ServiceSpec service) {
         var spec = AnonymousVolumes.resolved(service);
-        var found = new ArrayList<MountedData>();
+        var found = new ArrayList<MountContent>();
         for (var mount : spec.container().mounts()) {
             var alone = spec.withContainer(spec.container().withMounts(List.of(mount)));
             var target = clean(mount.target());
             if (mount instanceof MountSpec.Bind bind) {
                 for (var directory : DataDirectory.of(alone)) {
                     var subpath = clean(bind.source().substring(directory.path().length()));
-                    found.add(new MountedData(target, directory.volume(), subpath, bind.readOnly(), false));
+                    found.add(new MountContent(target, directory.volume(), subpath, bind.readOnly(), false));
                 }
             } else if (mount instanceof MountSpec.Volume volume && !volume.disposable()) {
                 var names =
                         VolumeMount.of(alone).stream().map(VolumeMount::name).toList();
                 var subpath = clean(volume.subpath().orElse(""));
                 for (var name : names.isEmpty() ? volume.name().stream().toList() : names) {
-                    found.add(new MountedData(target, name, subpath, volume.readOnly(), !names.isEmpty()));
+                    found.add(new MountContent(target, name, subpath, volume.readOnly(), !names.isEmpty()));
                 }
             }
         }
@@ -49,7 +49,7 @@ record MountedData(String target, String volume, String subpath, boolean readOnl
     }
 
     /** Whether both mounts show the same directory of the same volume at a path that both cover. */
-    boolean sameAt(String path, MountedData other) {
+    boolean sameAt(String path, MountContent other) {
         return covers(path) && other.covers(path) && volume.equals(other.volume) && at(path).equals(other.at(path));
     }
 
