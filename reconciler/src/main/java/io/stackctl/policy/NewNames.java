@@ -68,6 +68,8 @@ record NewNames(Ownership before) {
         }
         boolean used = Stream.of(services(), networks(), secrets(), configs())
                 .flatMap(Function.identity())
+                // The objects of stack shop_admin say nothing about the prefix shop.
+                .filter(own -> !before.hasOwnPrefix(own))
                 .anyMatch(own -> own.regionMatches(0, name, 0, end + 1));
         return used ? Optional.empty() : Optional.of(name.substring(0, end));
     }

@@ -124,6 +124,15 @@ class IndirectionTest {
     }
 
     @Test
+    void aStackWithAnUnderscoreInItsNameDoesNotOwnTheShorterPrefix() {
+        var policy = new SpecPolicy(new Grant(Grant.Role.DEPLOY, List.of("wiki_test"), List.of()));
+        var state = STATE.with(put("wiki_test", NewService.of("wiki_test_db", "nginx:1")));
+
+        assertThat(texts(policy.check(state, put("wiki_test", named("wiki_db", WEB), 2))))
+                .containsExactly("prefix=wiki");
+    }
+
+    @Test
     void aPrefixOfNoStackCanBeUsedAgainButNotTaken() {
         var state = STATE.with(put("shop", NewService.of("app_v1", "nginx:1")));
 
