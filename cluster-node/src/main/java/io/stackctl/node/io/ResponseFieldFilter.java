@@ -6,6 +6,7 @@ import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
+import io.stackctl.wire.DataLossWarnings;
 import io.stackctl.wire.FieldFormats;
 import io.stackctl.wire.ReaderFormat;
 import io.stackctl.wire.proto.ControlGrpc;
@@ -30,7 +31,9 @@ public final class ResponseFieldFilter implements ServerInterceptor {
             @SuppressWarnings("unchecked") // Removing fields does not change the message's type.
             public void sendMessage(R answer) {
                 super.sendMessage(
-                        answer instanceof Message message ? (R) FieldFormats.without(message, known) : answer);
+                        answer instanceof Message message
+                                ? (R) FieldFormats.without(DataLossWarnings.added(message, known), known)
+                                : answer);
             }
         };
     }

@@ -1,0 +1,43 @@
+package io.stackctl.wire;
+
+import com.google.protobuf.Message;
+import io.stackctl.wire.proto.DataLossMessage;
+import io.stackctl.wire.proto.DeployReply;
+import io.stackctl.wire.proto.PlanMessage;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Repeats a plan's data losses as warnings, for a client that does not know them as a field. */
+public final class DataLossWarnings {
+    private static final int FORMAT = 8;
+
+    private DataLossWarnings() {}
+
+    /** {@code format} is the client's. A client of format 1 may reject a plan that has warnings. */
+    public static Message added(Message response, int format) {
+        if (format < FORMAT && response instanceof DeployReply reply) {
+            return reply.toBuilder()
+                    .addAllWarnings(warnings(reply.getDataLossList()))
+                    .build();
+        }
+        if (format < FORMAT && format > 1 && response instanceof PlanMessage plan) {
+            return plan.toBuilder()
+                    .addAllWarnings(warnings(plan.getDataLossList()))
+                    .build();
+        }
+        return response;
+    }
+
+    private static List<String> warnings(List<DataLossMessage> losses) {
+        var warnings = new ArrayList<String>();
+        for (var loss : losses) {
+            try {
+                warnings.add("data loss: " + PlanCodec.read(loss).sentence());
+            } catch (DecodeException _) {
+                // A newer leader sent a kind that this manager only forwards.
+                warnings.add("data loss: " + loss.getService() + ": " + loss.getCause());
+            }
+        }
+        return warnings;
+    }
+}
