@@ -40,7 +40,7 @@ public record AnonymousVolumeName(int generation, Optional<String> path) {
                 + (generation == AnonymousVolumes.FIRST ? "" : "-v" + generation) + "." + encode(path);
     }
 
-    /** A slash becomes a dot. Other characters that a name cannot contain, or that would be ambiguous, become {@code --XX} or {@code --uXXXX}. */
+    /** A slash becomes a dot. Other characters that a name cannot contain, or that would be ambiguous, become a code such as {@code --2e} or {@code --u20ac}. */
     static String encode(String path) {
         var characters = path.toCharArray();
         var text = new StringBuilder();
