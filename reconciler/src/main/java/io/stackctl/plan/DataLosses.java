@@ -46,11 +46,14 @@ final class DataLosses {
                         + draft.revision()
                                 .map(revision -> " --to " + revision.number())
                                 .orElse(""));
+        var earlier =
+                draft.planned.stream().anyMatch(service -> service.before().isEmpty())
+                        ? claimedBy(draft.state(), draft.spec().name())
+                        : List.<LocalVolume>of();
         for (var service : draft.planned) {
             service.before()
                     .ifPresentOrElse(
-                            live -> finder.changed(live, service.spec()),
-                            () -> finder.created(draft.spec().name(), service));
+                            live -> finder.changed(live, service.spec()), () -> finder.created(service, earlier));
         }
         draft.steps.stream()
                 .filter(step ->
@@ -66,6 +69,19 @@ final class DataLosses {
         var finder = new DataLosses(state, List.of(), "stackctl service rollback " + live.name());
         finder.changed(live, wanted);
         return finder.result();
+    }
+
+    /** The owner matters because stack a_b may have had a service with the same full name as service b_c of stack a. */
+    private static List<LocalVolume> claimedBy(ClusterState state, String stack) {
+        var prefix = stack + "_";
+        return state.volumes()
+                .values()
+                .filter(volume -> volume.owner()
+                        .filter(owner -> !owner.isEmpty() && !owner.equals(stack))
+                        .isEmpty())
+                .filter(volume ->
+                        volume.claims().keys().anyMatch(claim -> claim.service().startsWith(prefix)))
+                .toList();
     }
 
     private List<DataLoss> result() {
@@ -184,15 +200,10 @@ final class DataLosses {
     }
 
     /** After {@code rm}, only the claims show which volumes a service of this name had. */
-    private void created(String stack, PlannedService service) {
+    private void created(PlannedService service, List<LocalVolume> earlier) {
         var name = service.spec().name();
         var mounted = MountContent.of(service.spec());
-        // Stack a_b may have had a service with the same full name as service b_c of stack a.
-        var claimed = state.volumes()
-                .values()
-                .filter(volume -> volume.owner()
-                        .filter(owner -> !owner.isEmpty() && !owner.equals(stack))
-                        .isEmpty())
+        var claimed = earlier.stream()
                 .filter(volume -> volume.claims().contains(new LocalVolume.Claim(name, 1)))
                 .toList();
         for (var volume : claimed) {

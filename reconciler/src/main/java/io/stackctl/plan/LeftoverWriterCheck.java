@@ -9,6 +9,7 @@ import io.stackctl.spec.ServiceSpec;
 import io.stackctl.storage.WrittenStorage;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Refuses a rename without {@code --prune}, which would leave two services writing the same data. A service counts as
@@ -38,9 +39,9 @@ final class LeftoverWriterCheck {
         if (spec.order(spec.update()) == Rollout.Order.START_FIRST) {
             return;
         }
-        // An unfinished release that prunes the leftover keeps it away from the storage, which this deploy would end.
-        boolean together =
-                lists(draft.revision(), leftover) || lists(draft.stack().flatMap(Stack::settledBefore), service);
+        // An unfinished release that prunes one of the two keeps them apart, which this deploy would end.
+        boolean together = Stream.of(draft.revision(), draft.stack().flatMap(Stack::settledBefore))
+                .anyMatch(revision -> lists(revision, service) && lists(revision, leftover));
         var before = service.liveSpec()
                 .filter(_ -> together)
                 .map(LeftoverWriterCheck::writes)

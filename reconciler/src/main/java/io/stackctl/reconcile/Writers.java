@@ -51,6 +51,8 @@ final class Writers {
     private record Rival(Task task, WrittenStorage storage, int precedence) {}
 
     private final Draft draft;
+    private final Map<SpecKey, Map<String, Rank>> ranks = new TreeMap<>();
+    private final Map<ServiceId, Map<String, Boolean>> departures = new TreeMap<>();
     private @Nullable Map<String, Map<ServiceId, List<TaskKey>>> index;
 
     Writers(Draft draft) {
@@ -99,12 +101,24 @@ final class Writers {
             var own = rank(task, storage);
             return index().getOrDefault(storage.name(), new TreeMap<>()).entrySet().stream()
                     .filter(entry -> !entry.getKey().equals(task.service()))
+                    .filter(entry -> own.departs() || anyDeparts(entry.getKey(), entry.getValue(), storage))
                     .flatMap(entry -> entry.getValue().stream())
                     .flatMap(key -> draft.state().tasks().get(key).stream())
                     .filter(other -> mayMeet(task, other, storage))
                     .filter(other -> compete(task, own, other, rank(other, storage), storage))
                     .map(other -> new Rival(other, storage, rank(other, storage).compareTo(own)));
         });
+    }
+
+    /** Spares services that simply share the storage the comparison of each pair of their tasks. */
+    private boolean anyDeparts(ServiceId service, List<TaskKey> tasks, WrittenStorage storage) {
+        return departures
+                .computeIfAbsent(service, _ -> new TreeMap<>())
+                .computeIfAbsent(
+                        storage.name(),
+                        _ -> tasks.stream()
+                                .flatMap(key -> draft.state().tasks().get(key).stream())
+                                .anyMatch(task -> rank(task, storage).departs()));
     }
 
     /** Tasks on a lost node are not waited for elsewhere, as in the replacement of a slot. */
@@ -174,6 +188,11 @@ final class Writers {
     }
 
     private Rank rank(Task task, WrittenStorage storage) {
+        return ranks.computeIfAbsent(task.spec(), _ -> new TreeMap<>())
+                .computeIfAbsent(storage.name(), _ -> computeRank(task, storage));
+    }
+
+    private Rank computeRank(Task task, WrittenStorage storage) {
         var service = service(task);
         if (service.removing()) {
             return Rank.REMOVED;

@@ -100,6 +100,13 @@ final class DataLedger implements Invariant {
         for (var change : changes) {
             if (change instanceof Change.PutStack(var stack)) {
                 stack.current().ifPresent(revision -> announced(List.of(revision.message())));
+            } else if (change instanceof Change.PutService(var service)
+                    && changes.stream().noneMatch(Change.PutStack.class::isInstance)) {
+                // A service that rolls back on its own has no plan, and gives up what the failed version wrote.
+                entries.values()
+                        .forEach(written -> written.removeIf(
+                                entry -> entry.writer().service().equals(service.id())
+                                        && entry.writer().version().compareTo(service.version()) > 0));
             }
         }
     }
