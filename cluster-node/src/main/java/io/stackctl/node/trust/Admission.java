@@ -95,7 +95,12 @@ final class Admission {
     }
 
     private Caller node(Subject subject, ClusterState current, String host) throws StatusException {
-        var node = current.nodes().get(subject.node()).orElseThrow(() -> Removal.refusal(subject.node(), current));
+        boolean forwards = access == Access.OPERATOR && subject.role() == Node.Role.MANAGER;
+        var node = current.nodes()
+                .get(subject.node())
+                .orElseThrow(() -> forwards
+                        ? Removal.refusalOfForwardedCall(subject.node(), current)
+                        : Removal.refusal(subject.node(), current));
         boolean manager = subject.role() == Node.Role.MANAGER && node.role() == Node.Role.MANAGER;
         if (access == Access.OPERATOR && !manager) {
             throw refused(Status.PERMISSION_DENIED, "Permission denied: node " + subject.node() + " is not a manager");

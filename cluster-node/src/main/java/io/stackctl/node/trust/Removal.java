@@ -31,4 +31,16 @@ public final class Removal {
                 .withDescription("Permission denied: node " + node + " was removed from swarm")
                 .asException(trailers);
     }
+
+    /**
+     * The error for a command that an unknown manager forwards. A manager that replays its log after a start does not know the
+     * later members yet, so the client has to try again.
+     */
+    static StatusException refusalOfForwardedCall(NodeId manager, ClusterState state) {
+        return state.settings().removedNodes().containsKey(manager)
+                ? refusal(manager, state)
+                : Status.UNAVAILABLE
+                        .withDescription("this manager does not know node " + manager + " yet; try again")
+                        .asException();
+    }
 }

@@ -1,0 +1,27 @@
+package io.stackctl.node.trust;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.grpc.Status;
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.NodeId;
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
+
+class RemovalTest {
+    private static final NodeId MANAGER = new NodeId("manager3");
+
+    @Test
+    void aForwardedCallIsRetriedUnlessItsManagerIsKnownToBeRemoved() {
+        var replaying = ClusterState.EMPTY;
+        var removed = replaying.with(
+                new Change.PutSettings(replaying.settings().withRemovedNode(MANAGER, Instant.MAX, Instant.EPOCH)));
+
+        assertThat(Removal.refusalOfForwardedCall(MANAGER, replaying)
+                        .getStatus()
+                        .getCode())
+                .isEqualTo(Status.Code.UNAVAILABLE);
+        assertThat(Removal.refusalOfForwardedCall(MANAGER, removed)).hasMessageContaining("was removed from swarm");
+    }
+}
