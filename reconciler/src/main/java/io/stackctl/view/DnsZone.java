@@ -16,12 +16,15 @@ import java.util.SortedMap;
  *     starting tasks. A service with neither keeps its names, with no addresses. On nodes that support virtual IPs, a
  *     service name resolves to the virtual IP and only {@code tasks.NAME} resolves to the tasks. If several stacks
  *     share the network, each name also has an entry per stack ({@link #ofStack}), so that tasks resolve it within
- *     their own stack
+ *     their own stack. The full name of a service also has a marker entry ({@link #hasService})
  * @param hosts the containers on the network, by address; empty from managers before log format 6
  */
 public record DnsZone(SortedMap<String, List<Ipv4Address>> names, Table<Ipv4Address, DnsHost> hosts) {
     /** Separates a name from its stack. Neither can contain it. */
     private static final String OF = "/";
+
+    /** Has no slash, because older nodes conclude from a slash that stacks share the network. */
+    private static final String SERVICE = "service ";
 
     public DnsZone {
         names = Immutable.sorted((Map<String, List<Ipv4Address>>) names);
@@ -30,6 +33,21 @@ public record DnsZone(SortedMap<String, List<Ipv4Address>> names, Table<Ipv4Addr
     /** A zone with service names only. */
     public DnsZone(SortedMap<String, List<Ipv4Address>> names) {
         this(names, Table.empty());
+    }
+
+    /** Whether a service on the network has this full name, in lower case, with or without tasks. False from older managers. */
+    public boolean hasService(String name) {
+        return names.containsKey(ofService(name));
+    }
+
+    /** The key of the entry without addresses that marks a name as the full name of a service. */
+    static String ofService(String name) {
+        return SERVICE + name;
+    }
+
+    /** Whether an alias would be mistaken for a marker or a stack-scoped name. No program can query such an alias. */
+    static boolean isReserved(String alias) {
+        return alias.contains(OF) || alias.startsWith(SERVICE);
     }
 
     /** The key of a name that is scoped to one stack. */

@@ -104,8 +104,7 @@ public record Zones(Table<NetworkId, Zone> byNetwork) {
                     ? own(state, service.orElseThrow(), network)
                     : Immutable.<String>sorted(new TreeSet<>());
             names.forEach((name, tasks) -> {
-                if (DnsZone.stack(name).isPresent()) {
-                    // No program can query such an alias, and it would be mistaken for a name scoped to another stack.
+                if (DnsZone.isReserved(name)) {
                     return;
                 }
                 var behind = own.contains(name) ? List.of(address.orElseThrow()) : tasks;
@@ -127,8 +126,15 @@ public record Zones(Table<NetworkId, Zone> byNetwork) {
                         });
             });
         });
+        for (var name : byFullName.keySet()) {
+            toTasks.put(DnsZone.ofService(name), List.of());
+            toServices.put(DnsZone.ofService(name), List.of());
+        }
         for (var attached : AttachedContainers.on(state, network)) {
             for (var name : attached.names()) {
+                if (DnsZone.isReserved(name)) {
+                    continue;
+                }
                 // A standalone container must not take over a service's name.
                 toTasks.putIfAbsent(name, List.of(attached.address()));
                 toServices.putIfAbsent(name, List.of(attached.address()));

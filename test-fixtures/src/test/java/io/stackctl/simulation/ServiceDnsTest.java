@@ -93,7 +93,7 @@ class ServiceDnsTest {
     @Test
     void namesOfOneStackAreThereOnce() {
         deploy(SpecBuilder.service("blog_db").ofStack("blog").on("back", "db"));
-        assertThat(names()).containsOnlyKeys("blog_db", "db", "tasks.blog_db", "tasks.db");
+        assertThat(names()).containsOnlyKeys("blog_db", "db", "tasks.blog_db", "tasks.db", "service blog_db");
     }
 
     /** Reports that the task's process died with its engine. */

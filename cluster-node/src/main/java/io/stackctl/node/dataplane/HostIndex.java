@@ -16,9 +16,6 @@ import java.util.stream.Stream;
  * small one.
  */
 record HostIndex(SortedMap<NetworkId, OfNetwork> networks) {
-    /** Follows a service name in the index. No query contains it. */
-    private static final String OF_SERVICE = "/";
-
     static final HostIndex EMPTY = new HostIndex(Immutable.emptyMap());
 
     /**
@@ -35,11 +32,6 @@ record HostIndex(SortedMap<NetworkId, OfNetwork> networks) {
 
         Table<Ipv4Address, DnsHost> named(String name) {
             return byName.get(name).orElse(Table.empty());
-        }
-
-        /** Whether a service with this full name, in lower case, has a task on the network. */
-        boolean hasService(String name) {
-            return byName.contains(name + OF_SERVICE);
         }
     }
 
@@ -89,10 +81,7 @@ record HostIndex(SortedMap<NetworkId, OfNetwork> networks) {
         }
 
         private static List<String> names(DnsHost host) {
-            // The name of a task is SERVICE.SLOT.ID.
-            var service = host.service().map(_ -> host.name().split("\\.", 2)[0] + OF_SERVICE);
-            return Stream.of(Stream.of(host.name()), host.aliases().stream(), service.stream())
-                    .flatMap(names -> names)
+            return Stream.concat(Stream.of(host.name()), host.aliases().stream())
                     .toList();
         }
     }

@@ -97,7 +97,8 @@ final class NodeDnsDirectory implements Directory {
 
     @Override
     public boolean hasService(String network, String name) {
-        return hosts.of(new NetworkId(network)).hasService(name);
+        var zone = picture.zones().get(new NetworkId(network));
+        return zone != null && zone.hasService(name);
     }
 
     /** The engine names most networks by their ID, and that is the suffix in its own answers to reverse lookups. */

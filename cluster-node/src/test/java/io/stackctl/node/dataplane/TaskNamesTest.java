@@ -53,6 +53,16 @@ class TaskNamesTest {
     }
 
     @Test
+    void aFullNameCountsWithoutATaskAndNoAliasCanPoseAsOne() {
+        var _ = network.create(spec("shop_auth_db", ""));
+        var _ = network.create(spec("shop_service blog_web", ""));
+
+        assertThat(List.of("shop_auth_db", "auth_db", "blog_web"))
+                .filteredOn(name -> network.names().hasService(SharedNetwork.NETWORK.value(), name))
+                .containsExactly("shop_auth_db");
+    }
+
+    @Test
     void aHostnameTemplateFollowsTheNode() {
         var db = network.start(network.create(spec("shop_db", "db-{{.Node.Hostname}}")), 1, 1);
         var node = network.node(1);

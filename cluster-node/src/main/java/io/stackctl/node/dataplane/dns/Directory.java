@@ -22,7 +22,7 @@ public interface Directory {
      */
     Optional<List<InetAddress>> addresses(String network, String name, Optional<String> stack, Optional<TaskKey> asker);
 
-    /** Whether the name, in lower case, is the full name of a service that has a task on the network. */
+    /** Whether the name, in lower case, is the full name of a service on the network, with or without tasks. */
     default boolean hasService(String network, String name) {
         return false;
     }
