@@ -25,6 +25,8 @@ final class Preparation {
     private final Runnable signal;
     private Optional<Images.Pull> pull = Optional.empty();
     private boolean pulled;
+    /** Whether {@link #pull} falls back on the local image, so that its success proves no access to the registry. */
+    private boolean renewing;
 
     /** {@code signal} is called when a wait ends. */
     Preparation(TaskRunnerContext tools, Runnable signal) {
@@ -58,7 +60,7 @@ final class Preparation {
         var container = task.spec().container();
         // The pull policy is about registries. A stored image never changes, and has no other source.
         var policy = StoredReference.parse(container.image()).isPresent() ? PullPolicy.MISSING : container.pull();
-        if (!imageReady(task.key().service(), container.image(), policy)) {
+        if (!imageReady(task, policy)) {
             return new Progress.Waits("pulling image " + container.image());
         }
         var resolvConf =
@@ -95,7 +97,9 @@ final class Preparation {
         return kind + file.reference().name();
     }
 
-    private boolean imageReady(ServiceId service, String image, PullPolicy policy) throws RuntimeFailure {
+    private boolean imageReady(TaskAssignment task, PullPolicy policy) throws RuntimeFailure {
+        var service = task.key().service();
+        var image = task.spec().container().image();
         if (pull.isPresent()) {
             if (!pull.get().done()) {
                 return false;
@@ -103,6 +107,9 @@ final class Preparation {
             var ended = pull.get();
             pull = Optional.empty();
             ended.check();
+            if (!renewing) {
+                new ScopeCheck(tools, task).mayUse(image);
+            }
             pulled = true;
         }
         boolean due = policy == PullPolicy.ALWAYS && !pulled;
@@ -115,6 +122,7 @@ final class Preparation {
         }
         var started = tools.images().pull(image, tools.logins().find(service, image));
         pull = Optional.of(started);
+        renewing = false;
         started.whenDone(signal);
         return false;
     }
@@ -125,6 +133,7 @@ final class Preparation {
      */
     private boolean renews(ServiceId service, String image) {
         pulled = true;
+        renewing = true;
         pull = tools.images().renew(image, tools.logins().find(service, image));
         pull.ifPresent(started -> started.whenDone(signal));
         return pull.isPresent();

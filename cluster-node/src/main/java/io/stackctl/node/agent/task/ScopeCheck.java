@@ -85,7 +85,7 @@ record ScopeCheck(TaskRunnerContext tools, TaskAssignment task) {
                 Optional.of(new MountSpec.Driver(driver, found.options())));
     }
 
-    /** Records that the task's stack may use the image, for example because it has just pulled it with its own credentials. */
+    /** Records that the task's stack may use the image. The record does not expire, so it needs a pull, a lookup or an adoption. */
     void mayUse(String image) {
         // Docker Hub's official images have no slash and are public. The managers check stored images.
         if (ImageUsers.repository(image).contains("/") && !image.startsWith(StoredReference.PREFIX)) {
@@ -98,11 +98,20 @@ record ScopeCheck(TaskRunnerContext tools, TaskAssignment task) {
         }
     }
 
+    /** Records the images of a container that ran before the daemon started. An earlier version may have pulled them. */
+    void adopted() {
+        var container = task.spec().container();
+        mayUse(container.image());
+        // The hooks of a scoped task record their own images, and may not have passed the check.
+        if (policy().isEmpty()) {
+            container.command().hooks().preStart().forEach(hook -> hook.image().ifPresent(this::mayUse));
+        }
+    }
+
     /** Checks an image that is on the node. Another stack's credentials may have pulled it. */
     void image(String image) throws RuntimeFailure {
         var policy = policy().filter(scoped -> !scoped.covers(""));
         if (policy.isEmpty()) {
-            mayUse(image);
             return;
         }
         var repository = ImageUsers.repository(image);
@@ -118,7 +127,8 @@ record ScopeCheck(TaskRunnerContext tools, TaskAssignment task) {
             throw refused("the engine resolves " + image + " as the ID of an image; ", needs);
         }
         var users = tools.images().users();
-        // An image without a digest was built or loaded on this node, and not pulled.
+        // An image without a digest was built or loaded on this node. With the containerd image store, every image has
+        // one.
         if (!repository.contains("/") || local.get().digests().isEmpty() || users.usedBy(image, policy.get()::covers)) {
             return;
         }

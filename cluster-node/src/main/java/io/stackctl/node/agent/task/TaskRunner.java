@@ -170,6 +170,7 @@ public final class TaskRunner implements Runnable {
         if (found.isPresent()) {
             if (found.get().condition() != Condition.CREATED) {
                 volumes.remember(orders.assignment());
+                new ScopeCheck(tools, orders.assignment()).adopted();
             }
             tracker.is(Statuses.adopted(recorded, found.get(), tools.clock().instant()));
         } else if (!recorded.phase().terminal() && recorded.phase().compareTo(Phase.STARTING) >= 0) {
