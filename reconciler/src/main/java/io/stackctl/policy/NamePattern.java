@@ -3,6 +3,7 @@ package io.stackctl.policy;
 import io.stackctl.spec.ServiceSpec;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
@@ -65,6 +66,13 @@ record NamePattern(String fixed, List<Step> steps, boolean opaque) {
 
     static NamePattern startingWith(String prefix) {
         return new Builder().text(prefix).open();
+    }
+
+    NamePattern lowerCase() {
+        var lower = steps.stream()
+                .map(step -> new Step(step.characters().toLowerCase(Locale.ROOT), step.repeats()))
+                .toList();
+        return new NamePattern(fixed.toLowerCase(Locale.ROOT), lower, opaque);
     }
 
     /** Whether some text matches both patterns. */

@@ -32,6 +32,7 @@ final class OutsideObjects {
     private static final List<String> RESERVED_LABELS = List.of("com.docker.swarm.", "io.stackctl.socket-mount");
 
     private static final String TASKS = "tasks.";
+    private static final Pattern NODE_HOSTNAME = Pattern.compile("\\{\\{ *\\.Node\\.Hostname *}}");
 
     private final Ownership before;
 
@@ -97,11 +98,33 @@ final class OutsideObjects {
         for (var alias : attachment.aliases()) {
             dnsName("networks", attachment.network(), alias, attachment);
         }
-        spec.container().naming().hostname().ifPresent(name -> dnsName("hostname", "", name, attachment));
+        spec.container().naming().hostname().ifPresent(name -> {
+            if (!name.contains(HostAccess.PLACEHOLDER)) {
+                dnsName("hostname", "", name, attachment);
+            } else if (isShared(attachment.network())) {
+                hostnameTemplate(name);
+            }
+        });
+    }
+
+    private void hostnameTemplate(String template) {
+        // The client does not choose the hostnames of nodes, so one counts as a word without an underscore, like an ID.
+        var pattern = NamePattern.of(NODE_HOSTNAME.matcher(template).replaceAll("{{.Node.ID}}"), spec);
+        var lower = pattern.lowerCase();
+        ownership
+                .outsideStacksLongerThan(Ownership.prefixLength(withoutTasks(pattern.fixed()), ownership.permitted()))
+                .filter(stack -> Stream.of(stack + "_", TASKS + stack + "_")
+                        .anyMatch(prefix ->
+                                lower.overlaps(NamePattern.startingWith(prefix).lowerCase())))
+                .forEach(stack -> add("hostname", "", Kind.PREFIX, stack));
+    }
+
+    private static String withoutTasks(String name) {
+        return name.regionMatches(true, 0, TASKS, 0, TASKS.length()) ? name.substring(TASKS.length()) : name;
     }
 
     private void dnsName(String key, String item, String name, NetworkAttachment attachment) {
-        var host = name.regionMatches(true, 0, TASKS, 0, TASKS.length()) ? name.substring(TASKS.length()) : name;
+        var host = withoutTasks(name);
         // A service always has its short name as an alias, so that is refused only if it really is another's name.
         boolean shortName = Namespace.of(spec)
                 .filter(stack -> spec.name().equals(stack + "_" + name))

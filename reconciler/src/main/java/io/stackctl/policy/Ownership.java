@@ -81,7 +81,19 @@ record Ownership(ClusterState state, Predicate<String> permitted) {
                                 && before.declared(
                                                 before.state.services().values().filter(before::owns))
                                         .anyMatch(name::equals)))
-                && declared(outsideServices()).noneMatch(other -> competes(name, other));
+                && declared(outsideServices()).noneMatch(other -> competes(name, other))
+                && !recordedAsOutside(name);
+    }
+
+    /** The record of a volume's owner outlives that stack, as the data does. */
+    private boolean recordedAsOutside(NamePattern name) {
+        return state.volumes()
+                .values()
+                .filter(volume -> volume.name().startsWith(name.fixed()))
+                .filter(volume -> volume.owner()
+                        .filter(stack -> !stack.isEmpty() && !permitted.test(stack))
+                        .isPresent())
+                .anyMatch(volume -> name.overlaps(NamePattern.literal(volume.name())));
     }
 
     /**

@@ -12,14 +12,12 @@ import java.util.stream.Stream;
 /** Finds services that a client with the deploy role may have deployed, and that the policy would refuse now. */
 final class RunningViolations {
     private final ClusterState state;
-    private final List<Trust.Client> clients;
     private final List<Grant> grants;
 
     private RunningViolations(ClusterState state, Trust trust) {
         this.state = state;
-        this.clients = trust.clients();
         this.grants = Stream.concat(
-                        clients.stream().map(Trust.Client::grant),
+                        trust.clients().stream().map(Trust.Client::grant),
                         trust.federation().rules().stream().map(TrustRule::grant))
                 .filter(grant -> grant.role() == Grant.Role.DEPLOY)
                 .distinct()
@@ -58,12 +56,13 @@ final class RunningViolations {
                 .toList();
         return state.spec(service).submitted().scope().isEmpty()
                 && revisions.stream().anyMatch(revision -> revision.services().containsValue(service.spec()))
-                && revisions.stream().allMatch(revision -> isAdmin(revision.caller()));
+                && revisions.stream().allMatch(revision -> isAdmin(state, revision.caller()));
     }
 
     /** A revision without a caller is an automatic rollback, or older than roles. */
-    private boolean isAdmin(String caller) {
-        var named = clients.stream()
+    static boolean isAdmin(ClusterState state, String caller) {
+        var named = state.trust().stream()
+                .flatMap(trust -> trust.clients().stream())
                 .filter(client -> caller.equals("cert:" + client.name()))
                 .toList();
         return !caller.startsWith("cert:")

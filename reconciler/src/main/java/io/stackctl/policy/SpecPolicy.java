@@ -126,35 +126,15 @@ public final class SpecPolicy {
         return allowed.stream().anyMatch(permission -> permission.covers(needed));
     }
 
-    /**
-     * Records the caller's scope in the specs that the changes store, for the nodes. A spec that is only scaled or restarted stays an
-     * admin's if it was one, and an admin who does that does not lift its scope.
-     */
+    /** Records the caller's scope in the specs that the changes store or return to, for the nodes. */
     public static List<Change> withScope(Grant grant, ClusterState before, List<Change> changes) {
-        if (before.settings().format() < DeployScope.FORMAT) {
-            return changes;
-        }
-        var own =
-                Optional.of(new DeployScope(grant.stacks(), grant.allowances())).filter(_ -> !grant.isAdmin());
-        return changes.stream()
-                .map(change -> {
-                    if (!(change instanceof Change.PutSpec(var key, var spec))) {
-                        return change;
-                    }
-                    var scope = alreadyRuns(before, key, spec)
-                            ? before.spec(before.services().get(key.service()).orElseThrow())
-                                    .submitted()
-                                    .scope()
-                                    .map(own::orElse)
-                            : own.or(spec.submitted()::scope);
-                    return new Change.PutSpec(
-                            key, spec.withSubmitted(spec.submitted().withScope(scope)));
-                })
-                .toList();
+        return before.settings().format() < DeployScope.FORMAT
+                ? changes
+                : new SpecScopes(grant, before).record(changes);
     }
 
     /** The specs that the stack's current revision gains. A revision that waits for pre-deploy commands applies them without another request. */
-    private static List<SpecKey> added(ClusterState before, Stack stack) {
+    static List<SpecKey> added(ClusterState before, Stack stack) {
         var known = before.stacks().get(stack.id()).flatMap(Stack::current);
         return stack.current().stream()
                 .flatMap(revision -> revision.services().values().stream()
@@ -165,15 +145,17 @@ public final class SpecPolicy {
     }
 
     /** What an admin deployed may be kept, scaled, stopped and restarted, because none of that chooses the code that it runs. */
-    private static boolean alreadyRuns(ClusterState before, SpecKey key, ServiceSpec spec) {
+    static boolean alreadyRuns(ClusterState before, SpecKey key, ServiceSpec spec) {
         return before.services()
                 .get(key.service())
                 .map(Service::spec)
                 .map(before::spec)
-                .filter(running -> spec.withMode(running.mode())
-                        .withForceUpdate(running.forceUpdate())
-                        .equals(running))
+                .filter(running -> runsTheSame(spec, running))
                 .isPresent();
+    }
+
+    static boolean runsTheSame(ServiceSpec spec, ServiceSpec other) {
+        return spec.withMode(other.mode()).withForceUpdate(other.forceUpdate()).equals(other);
     }
 
     /** Other stacks' services are attached to the ingress network and to the engine's networks by their names. */
