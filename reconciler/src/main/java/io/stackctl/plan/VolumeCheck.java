@@ -2,15 +2,19 @@ package io.stackctl.plan;
 
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.Slot;
 import io.stackctl.plan.Refusal.Unplaceable;
 import io.stackctl.schedule.Capacity;
 import io.stackctl.schedule.Place;
 import io.stackctl.schedule.Slots;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.archive.ArchiveConfigs;
 import io.stackctl.volume.VolumeAffinity;
 import io.stackctl.volume.VolumeMount;
 import io.stackctl.volume.VolumeReasons;
 import io.stackctl.volume.VolumeScheduler;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -43,6 +47,58 @@ final class VolumeCheck {
                         obstacles.stream().distinct().toList()));
             }
         }
+        if (draft.refusals.isEmpty()) {
+            checkNewVolumes(draft, after, volumes, services);
+        }
+    }
+
+    /** A new volume is created with its first task, so it cannot join services whose data is on different nodes. */
+    private static void checkNewVolumes(
+            PlanDraft draft, ClusterState after, VolumeScheduler volumes, List<PlannedService> services) {
+        var placed = after;
+        for (var service : services.stream()
+                .sorted(Comparator.comparing(PlannedService::spec, VolumeScheduler.ORDER))
+                .toList()) {
+            var spec = service.spec();
+            var slots = slots(after, service);
+            for (var slot : slots) {
+                var created = VolumeMount.of(spec, slot).stream()
+                        .filter(mount -> mount.pins() && VolumeReasons.isNew(after, mount.name()))
+                        .map(VolumeMount::name)
+                        .toList();
+                if (created.isEmpty()
+                        || !(volumes.allowed(after, spec, slot)
+                                instanceof VolumeAffinity.Nodes.Only(var nodes, var own))
+                        || nodes.size() > 1) {
+                    continue;
+                }
+                var now = volumes.allowed(placed, spec, slot);
+                var joined = created.stream()
+                        .map(placed.volumes()::get)
+                        .flatMap(Optional::stream)
+                        .filter(volume -> !volume.nodes().isEmpty() && !volume.isOn(nodes.first()))
+                        .findFirst();
+                boolean leavesCopy = created.contains(own) && now instanceof VolumeAffinity.Nodes.Only;
+                if (joined.isPresent() && (now instanceof VolumeAffinity.Nodes.Split || leavesCopy)) {
+                    var reason = new Unplaceable.NodeReason(
+                            VolumeReasons.name(after, nodes.first()), apart(after, spec, own, joined.get()));
+                    draft.refusals.add(new Unplaceable(service.after().name(), 0, slots.size(), List.of(reason)));
+                    break;
+                }
+                placed = placed.with(volumes.records(placed, spec, slot, nodes.first()));
+            }
+        }
+    }
+
+    private static String apart(ClusterState state, ServiceSpec spec, String own, LocalVolume created) {
+        boolean bound = ArchiveConfigs.projectVolumes(spec.container()).stream()
+                .anyMatch(mount -> mount.name().equals(Optional.of(created.name())));
+        return "holds the service's data, but the new volume " + created.name()
+                + " is shared with a service whose data is on " + VolumeReasons.names(state, created.nodes()) + "; "
+                + (bound
+                        ? "add `:ro` or `x-bind: upload` to the binds of that directory"
+                        : "give each service its own volume")
+                + (VolumeReasons.isNew(state, own) ? "" : ", or " + VolumeReasons.move(own));
     }
 
     /** The data of a service that is pruned, as in a rename, passes to the services that remain. */
@@ -93,9 +149,12 @@ final class VolumeCheck {
                         .map(
                                 reason -> new Unplaceable.NodeReason(
                                         VolumeReasons.name(state, reason.node()),
-                                        "holds volume " + volume + ", but cannot run the service: " + reason.reason()
-                                                + "; " + VolumeReasons.move(volume)
-                                                + " and deploy again, or set x-disposable: true on the volume to start with an empty one"));
+                                        VolumeReasons.isNew(state, volume)
+                                                ? VolumeReasons.hasCopy(reason.reason())
+                                                : "holds volume " + volume + ", but cannot run the service: "
+                                                        + reason.reason()
+                                                        + "; " + VolumeReasons.move(volume)
+                                                        + " and deploy again, or set x-disposable: true on the volume to start with an empty one"));
             }
         };
     }

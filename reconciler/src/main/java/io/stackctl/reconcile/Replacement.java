@@ -9,6 +9,7 @@ import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskId;
 import io.stackctl.schedule.Place;
 import io.stackctl.spec.Rollout;
+import io.stackctl.spec.archive.ArchiveConfigs;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -32,7 +33,12 @@ final class Replacement {
     static void of(Draft draft, Service service, Place place, Rollout.Order order) {
         var old = best(place);
         boolean stays = old.filter(Replacement::runs).isPresent();
-        boolean beside = order == Rollout.Order.START_FIRST && stays;
+        // A volume takes over the old task's writable copy when the new task starts, so the copy must be final by then.
+        boolean beside = order == Rollout.Order.START_FIRST
+                && stays
+                && !ArchiveConfigs.hasVolumeAtCopy(
+                        draft.spec(service).container(),
+                        draft.spec(old.orElseThrow()).container());
         Optional<TaskId> after = beside
                 ? Optional.empty()
                 : Optional.of(old.orElse(place.newest()).id());

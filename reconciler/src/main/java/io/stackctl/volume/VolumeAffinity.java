@@ -6,6 +6,7 @@ import io.stackctl.cluster.LocalVolume.Claim;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Slot;
+import io.stackctl.cluster.Task;
 import io.stackctl.schedule.Constraints;
 import io.stackctl.spec.DataDirectory;
 import io.stackctl.spec.Immutable;
@@ -34,7 +35,7 @@ public final class VolumeAffinity {
         /** These nodes keep the task with the volume's other services. If it does not fit there, it gets a copy of its own. */
         record Preferred(SortedSet<NodeId> nodes) implements Nodes {}
 
-        /** These nodes have the data of {@code volume}, and of the task's other volumes. */
+        /** These nodes have the data of {@code volume}, and of the task's other volumes. A new volume's data is in writable copies. */
         record Only(SortedSet<NodeId> nodes, String volume) implements Nodes {}
 
         /** No node has all of the task's volumes. */
@@ -157,9 +158,25 @@ public final class VolumeAffinity {
         for (var name : volumes) {
             state.volumes().get(name).ifPresent(volume -> narrow(common, volume::isOn));
         }
-        var specs = Stream.concat(
-                Stream.of(spec), volumes.stream().flatMap(index.users()::pinned).map(VolumeUsers.User::spec));
-        UploadCopies.node(state, index, specs).ifPresent(node -> narrow(common, node::equals));
+        // Services that constraints keep apart get a volume each, so only their own copies count.
+        var others = volumes.stream()
+                .filter(_ -> !common.isEmpty())
+                .flatMap(index.users()::pinned)
+                .map(VolumeUsers.User::spec);
+        var copies = UploadCopies.tasks(state, index, Stream.concat(Stream.of(spec), others));
+        var live = copies.stream()
+                .filter(task -> task.staying() && task.alive())
+                .flatMap(task -> task.node().stream())
+                .toList();
+        if (!live.isEmpty()) {
+            var node = live.stream()
+                    .filter(id -> common.isEmpty() ? allows(id) : common.contains(id))
+                    .findFirst()
+                    .orElse(live.getFirst());
+            return new Nodes.Only(
+                    Immutable.sorted(List.of(node)), mounts.getFirst().name());
+        }
+        copies.stream().findFirst().flatMap(Task::node).ifPresent(node -> narrow(common, node::equals));
         return common.isEmpty() || common.size() == state.nodes().size()
                 ? new Nodes.Any()
                 : new Nodes.Preferred(common);

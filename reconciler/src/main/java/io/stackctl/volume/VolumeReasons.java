@@ -29,6 +29,9 @@ public final class VolumeReasons {
     static String unavailable(ClusterState state, String volume, NodeId id, String rejection) {
         var name = name(state, id);
         var head = Task.VOLUME_WAIT + "volume " + volume + " is on node " + name;
+        if (isNew(state, volume)) {
+            return Task.VOLUME_WAIT + "node " + name + " " + hasCopy(rejection);
+        }
         var found = state.nodes().get(id);
         if (found.isEmpty()) {
             return head + ", which was removed from the cluster; " + removed(volume);
@@ -42,6 +45,21 @@ public final class VolumeReasons {
             case PAUSE -> head + ", which is paused; " + activate(name) + move(volume);
             case DRAIN -> head + ", which is drained; " + activate(name) + move(volume);
         };
+    }
+
+    /** Whether no node has the volume yet. */
+    public static boolean isNew(ClusterState state, String volume) {
+        return state.volumes()
+                .get(volume)
+                .filter(found -> !found.nodes().isEmpty())
+                .isEmpty();
+    }
+
+    /** Describes the node on which a new volume must take over a writable copy. */
+    public static String hasCopy(String rejection) {
+        return "holds what tasks wrote to a bound directory, but cannot run the service: " + rejection
+                + "; upgrade or activate the node, keep the bind as it is with `x-bind: upload`, or save the files with"
+                + " `stackctl cp` and remove the service that wrote them";
     }
 
     private static String activate(String node) {

@@ -41,8 +41,6 @@ import io.stackctl.wire.proto.ListStacksReply;
 import io.stackctl.wire.proto.ListStacksRequest;
 import io.stackctl.wire.proto.ListTasksReply;
 import io.stackctl.wire.proto.ListTasksRequest;
-import io.stackctl.wire.proto.ListVolumesReply;
-import io.stackctl.wire.proto.ListVolumesRequest;
 import io.stackctl.wire.proto.LockHolderMessage;
 import io.stackctl.wire.proto.LockStacksReply;
 import io.stackctl.wire.proto.LockStacksRequest;
@@ -65,7 +63,6 @@ import io.stackctl.wire.proto.StackSpecMessage;
 import io.stackctl.wire.proto.StackStatusMessage;
 import io.stackctl.wire.proto.StackSummaryMessage;
 import io.stackctl.wire.proto.UpdateServiceRequest;
-import io.stackctl.wire.proto.VolumesGrpc;
 import io.stackctl.wire.proto.WatchEventsRequest;
 import io.stackctl.wire.proto.WatchStackRequest;
 import java.io.IOException;
@@ -132,7 +129,6 @@ public final class FakeCluster implements AutoCloseable {
                     .addService(new FakeDaemon(disaster))
                     .addService(new FakeEvents(eventsAsked))
                     .addService(operations)
-                    .addService(new NoVolumes())
                     .build()
                     .start();
         } catch (IOException impossible) {
@@ -183,13 +179,6 @@ public final class FakeCluster implements AutoCloseable {
                 .filter(service ->
                         stack.isEmpty() || service.stackName().orElse("").equals(stack))
                 .toList();
-    }
-
-    private static final class NoVolumes extends VolumesGrpc.VolumesImplBase {
-        @Override
-        public void listVolumes(ListVolumesRequest request, StreamObserver<ListVolumesReply> to) {
-            answer(to, ListVolumesReply.getDefaultInstance());
-        }
     }
 
     private final class Control extends ControlGrpc.ControlImplBase {

@@ -2,6 +2,7 @@ package io.stackctl.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stackctl.spec.AnonymousVolumes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,5 +51,20 @@ class OlderClusterTest {
         var create = CommandRun.of(cluster, "service", "create", "-d", "--name", "api", "app:1");
         assertThat(create.code()).as(create.err()).isZero();
         assertThat(cluster.deploys).hasSize(1);
+    }
+
+    @Test
+    void aProjectIsSentAsTheManagersUnderstandIt() throws IOException {
+        Files.writeString(Files.createDirectory(directory.resolve("conf")).resolve("a"), "x");
+        var file = file(PLAIN + "    volumes: [./conf:/conf, /cache]\n");
+
+        var deploy = CommandRun.of(cluster, "deploy", "--project", "-d", "-c", file, "demo");
+
+        assertThat(deploy.err()).contains("writes to ./conf are lost", "anonymous volumes are not kept");
+        assertThat(cluster.deploys)
+                .singleElement()
+                .asString()
+                .contains("demo_files.conf")
+                .doesNotContain("demo_dir.conf", AnonymousVolumes.LABEL);
     }
 }

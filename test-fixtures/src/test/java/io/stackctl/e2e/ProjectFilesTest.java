@@ -153,6 +153,47 @@ class ProjectFilesTest {
     }
 
     @Test
+    void aVolumeTakesOverTheCopyThatAFailedAttemptLeftAndStopsItsTaskFirst() throws IOException {
+        write("conf/site.conf", "one");
+        var volume = root.resolve("volume");
+        var copy = "{type: bind, source: ./conf, target: /conf, x-bind: upload}";
+        try (var node = new LocalDaemon(root, "m")) {
+            node.engine().useVolumes(new FakeVolumes(() -> volume));
+            node.init();
+            deploy(node, "web", copy, "");
+            Files.writeString(upload(node, "shop_web").source().resolve("outdated"), "x");
+            deploy(node, "web", copy + ", {type: tmpfs, target: /tmp}", "");
+            Files.writeString(upload(node, "shop_web").source().resolve("first"), "x");
+
+            // The volume's directory is missing, so the new task fails before the import.
+            var settings = FAST.replace("update_config: {", "update_config: {order: start-first, ");
+            var file = write(
+                            "compose.yml",
+                            "services: {web: {image: 'app:1', volumes: [./conf:/conf], %s}}".formatted(settings))
+                    .toString();
+            var before = upload(node, "shop_web");
+            assertThat(node.ask(
+                                    "deploy",
+                                    "--project",
+                                    "--on-failure",
+                                    "rollback",
+                                    "--timeout",
+                                    "25s",
+                                    "-c",
+                                    file,
+                                    "shop")
+                            .all())
+                    .contains("exit code 3");
+            assertThat(upload(node, "shop_web")).isNotEqualTo(before);
+            Files.writeString(upload(node, "shop_web").source().resolve("second"), "x");
+
+            Files.createDirectory(volume);
+            node.good("deploy", "--project", "-c", file, "shop");
+            assertThat(volume.toFile().list()).contains("first", "second").doesNotContain("outdated");
+        }
+    }
+
+    @Test
     void tasksStayWithTheirDataDirectories() throws IOException {
         var file = write("compose.yml", """
                 services:

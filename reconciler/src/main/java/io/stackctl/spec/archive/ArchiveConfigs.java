@@ -55,6 +55,11 @@ public final class ArchiveConfigs {
                         && config.target().equals(target));
     }
 
+    /** Whether {@code mounting} has a project's volume where {@code copying} has a writable copy. */
+    public static boolean hasVolumeAtCopy(ContainerSpec mounting, ContainerSpec copying) {
+        return projectVolumes(mounting).stream().anyMatch(volume -> hasWritableCopy(copying, volume.target()));
+    }
+
     /** Whether the volume stands for a bound directory. */
     public static boolean isProjectVolume(MountSpec.Volume volume) {
         return volume.onNodeDisk() && volume.labels().containsKey(SOURCE_LABEL);

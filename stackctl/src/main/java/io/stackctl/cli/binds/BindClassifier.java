@@ -14,10 +14,14 @@ import java.util.function.Predicate;
 final class BindClassifier {
     private final WorkTree project;
 
+    /** Whether the cluster can write project files to a volume. */
+    private final boolean syncs;
+
     /** The real paths of the directories that became volumes. */
     private final List<Path> volumes = new ArrayList<>();
 
-    BindClassifier(WorkTree project) {
+    BindClassifier(WorkTree project, boolean syncs) {
+        this.syncs = syncs;
         this.project = project;
     }
 
@@ -38,8 +42,9 @@ final class BindClassifier {
      * @param bound whether the file binds the classified path itself
      * @param synced whether the volume receives project files today
      * @param mounted whether tasks mount the classified path from that volume today
+     * @param used whether tasks mount any part of that volume today
      */
-    record History(BindSource home, boolean bound, boolean synced, boolean mounted) {}
+    record History(BindSource home, boolean bound, boolean synced, boolean mounted, boolean used) {}
 
     /** Decides only which files are sent to the volume that already holds the path. The same order applies. */
     Outcome classify(BindSource source, History history) throws BindProblem {
@@ -75,14 +80,21 @@ final class BindClassifier {
         if (source.origin() == Origin.HOME) {
             return new Outcome.Volume("as in an earlier deploy");
         }
-        if (!directory && !source.writable() && !history.mounted() && !inData) {
+        // After `rm`, nothing records that the path was an upload, so files that would not reach the volume become one
+        // again.
+        boolean readOnlyPart = !whole && !source.writable() && !history.mounted();
+        if (readOnlyPart && !directory && (!inData || !history.used())) {
             return upload(source);
         }
         boolean ignored = isIgnored(source, git);
         var tree = scan(source, git, directory);
         if (inData
                 || (directory && (ignored || (tree.isEmpty() && !tree.ignored().isEmpty())))) {
-            if (!inData && !whole && !source.writable() && !history.mounted() && !isMissingOrEmpty(source.path())) {
+            boolean hasFiles = readOnlyPart && !isMissingOrEmpty(source.path());
+            if (hasFiles && !history.used()) {
+                return upload(source);
+            }
+            if (hasFiles && !inData) {
                 throw BindProblem.unclear(
                         source.name(),
                         "git ignores its files, and it is part of the volume for `"
@@ -99,10 +111,10 @@ final class BindClassifier {
         if (doubt.isPresent() && whole && history.synced() && history.bound()) {
             throw BindProblem.unclear(source.name(), doubt.get(), true);
         }
-        return doubt.isPresent() ? new Outcome.Volume("as in an earlier deploy") : Outcome.Volume.with(tree);
+        return doubt.isPresent() || !syncs ? new Outcome.Volume("as in an earlier deploy") : Outcome.Volume.with(tree);
     }
 
-    /** For a read-only path that stays an upload, whatever this client has there. */
+    /** For a path that stays an upload, whatever this client has there. */
     Outcome upload(BindSource source) throws BindProblem {
         if (isMissing(source)) {
             throw missing(source);
@@ -136,6 +148,11 @@ final class BindClassifier {
             throw BindProblem.invalid(
                     "`x-bind: sync` needs a relative source, not `" + source.name() + "`",
                     "write the path relative to the compose file");
+        }
+        if (choice.equals("sync") && !syncs) {
+            throw BindProblem.invalid(
+                    "the cluster cannot keep the files of `" + source.name() + "` in a volume yet",
+                    "upgrade every manager, or use `x-bind: upload`");
         }
         if (List.of("upload", "sync").contains(choice) && isMissing(source)) {
             throw missing(source);
@@ -178,7 +195,7 @@ final class BindClassifier {
         if (doubt.isPresent()) {
             throw BindProblem.unclear(source.name(), doubt.get(), directory);
         }
-        return directory && source.writable() ? Outcome.Volume.with(tree) : new Outcome.Upload(tree);
+        return directory && source.writable() && syncs ? Outcome.Volume.with(tree) : new Outcome.Upload(tree);
     }
 
     /** A writable directory gets the same outcome on every client, whether or not that client has the path. */

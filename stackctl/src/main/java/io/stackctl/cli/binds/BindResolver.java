@@ -3,6 +3,7 @@ package io.stackctl.cli.binds;
 import io.stackctl.cli.binds.BindSource.Origin;
 import io.stackctl.diagnostic.Diagnostics;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -38,7 +39,7 @@ final class BindResolver {
         this.paths = paths;
         this.names = names;
         this.deployed = deployed;
-        this.classifier = new BindClassifier(project);
+        this.classifier = new BindClassifier(project, deployed.keepsWrites());
     }
 
     SortedMap<Path, Resolved> resolve(List<BindSource> bound, Diagnostics.Collector diagnostics) {
@@ -63,7 +64,9 @@ final class BindResolver {
                 diagnostics.add(problem.at(source.span()));
             }
         }
-        List.copyOf(resolved.values()).forEach(bind -> nest(bind, resolved));
+        if (deployed.keepsWrites()) {
+            List.copyOf(resolved.values()).forEach(bind -> nest(bind, resolved));
+        }
         return resolved;
     }
 
@@ -79,9 +82,8 @@ final class BindResolver {
         boolean guessed = source.choice().isEmpty() && source.origin() != Origin.ABSOLUTE;
         if (bound
                 && guessed
-                && !source.writable()
                 && deployed.isUploaded(config)
-                && !deployed.hasWritableCopies(config)) {
+                && (!deployed.keepsWrites() || (!source.writable() && !deployed.hasWritableCopies(config)))) {
             return new Resolved(source, classifier.upload(source), source);
         }
         var home = stored.values().stream()
@@ -93,13 +95,29 @@ final class BindResolver {
         }
         var volume = home.get();
         var subpath = volume.path().relativize(source.path()).toString();
+        if (!subpath.isEmpty() && !deployed.keepsWrites()) {
+            return withoutSubpath(source, volume);
+        }
         var history = new BindClassifier.History(
                 volume,
                 bound,
                 deployed.isSynced(names.config(volume)),
-                deployed.isMounted(names.volume(volume), subpath));
+                deployed.isMounted(names.volume(volume), subpath),
+                deployed.isMounted(names.volume(volume)));
         var outcome = classifier.classify(source, history);
         return new Resolved(source, outcome, outcome instanceof Outcome.Volume ? volume : source);
+    }
+
+    /** An older cluster cannot mount part of a volume, and a volume of the path's own would hide that part. */
+    private Resolved withoutSubpath(BindSource source, BindSource volume) throws BindProblem {
+        var outcome = classifier.classify(source);
+        if (outcome instanceof Outcome.Volume) {
+            throw BindProblem.invalid(
+                    "`" + source.name() + "` is part of the volume for `" + volume.name()
+                            + "`, and the cluster cannot mount part of a volume yet",
+                    "upgrade every manager, or bind `" + volume.name() + "` instead");
+        }
+        return new Resolved(source, outcome, source);
     }
 
     /**
@@ -120,6 +138,33 @@ final class BindResolver {
                     .ifPresent(outer -> resolved.put(
                             source.path(), new Resolved(source, Outcome.Volume.with(files.get()), outer.home())));
         }
+    }
+
+    /** What the outcomes may lose or hide. */
+    List<String> warnings(SortedMap<Path, Resolved> resolved, List<BindSource> bound) {
+        var warnings = new ArrayList<String>();
+        for (var bind : resolved.values()) {
+            var source = bind.source();
+            if (bind.outcome() instanceof Outcome.Upload(var tree)
+                    && tree.isDirectory()
+                    && source.writable()
+                    && !source.isChosen("upload")) {
+                warnings.add("until every manager is upgraded, writes to " + source.name()
+                        + " are lost when a task is replaced");
+            }
+            var name = names.volume(source);
+            if (!bound.contains(source) && !deployed.isMounted(name)) {
+                // Without running services, either volume may have the path's current data.
+                stored.values().stream()
+                        .filter(outer -> outer.contains(source))
+                        .max(Comparator.comparing(BindSource::path))
+                        .ifPresent(outer -> warnings.add("volume " + name + " is mounted at " + source.name()
+                                + " and hides any files that volume " + names.volume(outer)
+                                + " has there; if those are the current data, remove the stack, run `stackctl volume rm "
+                                + name + "` and deploy again"));
+            }
+        }
+        return warnings;
     }
 
     boolean hasVolume(BindSource source) {

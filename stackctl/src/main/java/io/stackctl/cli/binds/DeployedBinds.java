@@ -16,9 +16,10 @@ import java.util.stream.Stream;
  *
  * @param volumes the labels of each volume in the cluster, by name; they are empty if its node is down
  * @param services the stack's current services
+ * @param keepsWrites whether every manager supports {@link ArchiveConfigs#SYNC_FORMAT}
  */
-public record DeployedBinds(Map<String, Map<String, String>> volumes, List<ServiceSpec> services) {
-    public static final DeployedBinds NONE = new DeployedBinds(Map.of(), List.of());
+public record DeployedBinds(Map<String, Map<String, String>> volumes, List<ServiceSpec> services, boolean keepsWrites) {
+    public static final DeployedBinds NONE = new DeployedBinds(Map.of(), List.of(), true);
 
     /** The bound paths that have a volume, as {@link BindSource#name} spells them. {@code bound} are those of the file. */
     SortedSet<String> stored(BindNames names, List<String> bound) {

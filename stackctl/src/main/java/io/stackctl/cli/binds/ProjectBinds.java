@@ -13,6 +13,7 @@ import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StackSpec;
 import io.stackctl.spec.archive.ArchiveConfigs;
 import io.stackctl.spec.archive.ArchiveLimits;
+import io.stackctl.template.TerminalText;
 import io.stackctl.wire.ArchiveCodec;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -43,7 +44,7 @@ public final class ProjectBinds {
      *
      * @param stack empty if there are errors
      * @param archives the contents of the configs that were added to the stack, by name
-     * @param listing a line for each bind, for the plan
+     * @param listing a line for each bind and each warning, for the plan
      */
     public record Result(
             Optional<StackSpec> stack,
@@ -85,7 +86,8 @@ public final class ProjectBinds {
     private Result resolve() {
         var project = WorkTree.around(paths.real());
         var resolver = new BindResolver(paths, names, deployed, project);
-        resolved.putAll(resolver.resolve(paths.of(file, project.root()), diagnostics));
+        var bound = paths.of(file, project.root());
+        resolved.putAll(resolver.resolve(bound, diagnostics));
         var syncedOwners = new TreeMap<Path, String>();
         for (var bind : resolved.values()) {
             bind.syncedFiles().ifPresent(_ -> syncedOwners.put(bind.home().path(), ""));
@@ -112,7 +114,7 @@ public final class ProjectBinds {
         return new Result(
                 Optional.of(rewritten).filter(_ -> !diagnostics.hasErrors()),
                 archives,
-                listing(),
+                listing(resolver.warnings(resolved, bound)),
                 diagnostics.toDiagnostics());
     }
 
@@ -200,7 +202,7 @@ public final class ProjectBinds {
                 Optional.of(ArchiveConfigs.DRIVER));
     }
 
-    private List<String> listing() {
+    private List<String> listing(List<String> warnings) {
         var lines = new ArrayList<String>();
         file.services().forEach((service, declared) -> {
             for (var mount : declared.mounts()) {
@@ -215,6 +217,7 @@ public final class ProjectBinds {
                 }
             }
         });
+        warnings.forEach(warning -> lines.add(TerminalText.singleLine("WARNING: " + warning)));
         return lines;
     }
 }

@@ -13,11 +13,13 @@ import io.stackctl.cli.command.CommandException;
 import io.stackctl.cli.command.StackNames;
 import io.stackctl.cli.registry.RegistryCredentials;
 import io.stackctl.cluster.Bytes;
+import io.stackctl.cluster.Node;
 import io.stackctl.compose.Reading;
 import io.stackctl.compose.model.ComposeFile;
 import io.stackctl.convert.FileContent;
 import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.StackSpec;
+import io.stackctl.spec.archive.ArchiveConfigs;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -90,12 +92,17 @@ public final class StackInput {
         locator = Optional.of(new ViolationLocator(stack, file.tree()));
         var converted = files.converted(stack, file);
         nowHonoured.addAll(files.nowHonoured());
-        var deployed = ProjectBinds.hasBinds(file) ? deployedBinds(context, stack) : DeployedBinds.NONE;
+        var deployed = reading == Reading.PROJECT ? deployed(context, stack, file) : DeployedBinds.NONE;
         var binds = files.binds(file, converted.stack().orElseThrow(), deployed);
         nowHonoured.addAll(binds.listing());
-        var spec = reading == Reading.PROJECT
-                ? keepingAnonymousVolumes(binds.stack().orElseThrow())
-                : binds.stack().orElseThrow();
+        var spec = binds.stack().orElseThrow();
+        if (reading == Reading.PROJECT && deployed.keepsWrites()) {
+            spec = keepingAnonymousVolumes(spec);
+        } else if (reading == Reading.PROJECT
+                && spec.services().stream()
+                        .anyMatch(service -> !AnonymousVolumes.declared(service).isEmpty())) {
+            nowHonoured.add("WARNING: anonymous volumes are not kept until every manager is upgraded");
+        }
         var configs = contents(converted.configs());
         configs.putAll(binds.archives());
         return new Requests.Deploy(
@@ -121,10 +128,22 @@ public final class StackInput {
                 .toList());
     }
 
-    private static DeployedBinds deployedBinds(CommandContext context, String stack)
+    private static DeployedBinds deployed(CommandContext context, String stack, ComposeFile file)
             throws CommandException, ClusterException, InterruptedException {
         try (var client = context.connect()) {
+            int format = client.nodes().nodes().stream()
+                    .filter(node -> node.role() == Node.Role.MANAGER)
+                    .mapToInt(node -> node.description().formats())
+                    // A manager that has not described itself yet has no format.
+                    .filter(formats -> formats > 0)
+                    .min()
+                    .orElse(ArchiveConfigs.SYNC_FORMAT);
+            boolean keepsWrites = format >= ArchiveConfigs.SYNC_FORMAT;
             var volumes = new TreeMap<String, Map<String, String>>();
+            // Managers from before projects may be unable to list volumes.
+            if (!ProjectBinds.hasBinds(file) || format < ArchiveConfigs.FORMAT) {
+                return new DeployedBinds(volumes, List.of(), keepsWrites);
+            }
             for (var volume : client.volumes().list(List.of(), false).volumes()) {
                 var labels = new TreeMap<String, String>();
                 volume.copies().forEach(copy -> labels.putAll(copy.labels()));
@@ -132,12 +151,12 @@ public final class StackInput {
             }
             try {
                 return new DeployedBinds(
-                        volumes, client.revisions().describe(stack).services());
+                        volumes, client.revisions().describe(stack).services(), keepsWrites);
             } catch (ClusterException failure) {
                 if (failure.reason() != ClusterException.Reason.NOT_FOUND) {
                     throw failure;
                 }
-                return new DeployedBinds(volumes, List.of());
+                return new DeployedBinds(volumes, List.of(), keepsWrites);
             }
         }
     }

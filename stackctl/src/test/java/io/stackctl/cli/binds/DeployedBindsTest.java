@@ -30,6 +30,7 @@ class DeployedBindsTest {
     private final Map<String, Map<String, String>> volumes = new TreeMap<>();
     private List<ServiceSpec> services = List.of();
     private ProjectBinds.Result last;
+    private boolean upgraded = true;
 
     @BeforeEach
     void createProject() throws IOException {
@@ -38,7 +39,7 @@ class DeployedBindsTest {
     }
 
     private ProjectBinds.Result resolve(String... mounts) {
-        return project.resolve(new DeployedBinds(volumes, services), mounts);
+        return project.resolve(new DeployedBinds(volumes, services, upgraded), mounts);
     }
 
     /** Returns the volume mounts as {@code SERVICE:TARGET=VOLUME[/SUBPATH]}. Repeating the deploy must change nothing. */
@@ -179,5 +180,70 @@ class DeployedBindsTest {
 
         assertThat(deploy("./settings:/etc/app")).containsExactly("s0:/etc/app=dir.settings");
         assertThat(last.listing()).singleElement().asString().contains("carried over");
+    }
+
+    @Test
+    void anOlderClusterGetsUploadsWithAWarningAndNoSubpaths() throws Exception {
+        upgraded = false;
+        project.write("app/main", "x");
+        project.write("app/settings/a", "x");
+        project.write("data/options.ini", "x");
+        project.write(".gitignore", "data");
+        var mounts = "./app:/app, ./app/settings:/etc/app, ./data:/data, ./data/options.ini:/options.ini";
+
+        for (int i = 0; i < 2; i++) {
+            assertThat(deploy(mounts)).containsExactly("s0:/data=dir.data");
+            assertThat(services.getFirst().container().configs()).hasSize(3).allMatch(ArchiveConfigs::isWritable);
+            assertThat(files("shop_files.app")).contains("./settings/a");
+            assertThat(last.listing())
+                    .contains(
+                            "WARNING: until every manager is upgraded, writes to ./app are lost when a task is replaced");
+            services = List.of();
+        }
+        assertThat(resolve("{type: bind, source: ./app, target: /app, x-bind: sync}", "./data/new:/new")
+                        .diagnostics()
+                        .errors())
+                .extracting(Diagnostic::message)
+                .hasSize(2)
+                .allMatch(message -> message.contains("the cluster cannot"));
+    }
+
+    @Test
+    void anOlderClusterKeepsAVolumeWhoseDirectoryGainsFiles() throws IOException {
+        upgraded = false;
+        var first = deploy("./pages:/pages");
+        project.write("pages/start.txt", "x");
+
+        assertThat(deploy("./pages:/pages")).isEqualTo(first);
+        assertThat(last.archives()).isEmpty();
+        assertThat(last.diagnostics().all()).extracting(Diagnostic::code).containsExactly(Code.FILES_NOT_UPLOADED);
+    }
+
+    @Test
+    void anUnusedVolumeThatMayHideDataInTheVolumeAroundItIsAnnounced() {
+        volumes.put("shop_dir.data", Map.of());
+        volumes.put("shop_dir.data.db", Map.of());
+
+        assertThat(deploy("./data:/data")).contains("s0:/data/db=dir.data.db");
+        assertThat(last.listing().getLast())
+                .startsWith(
+                        "WARNING: volume shop_dir.data.db is mounted at ./data/db and hides any files that volume shop_dir.data");
+        assertThat(resolve("./data:/data").listing()).hasSize(1);
+    }
+
+    @Test
+    void ignoredReadOnlyPathsInAVolumeAreUploadedAgainAfterRemoval() throws IOException {
+        project.write(".gitignore", "data\ndist");
+        project.write("data/app.conf", "x");
+        project.write("data/rules/a", "x");
+        project.write("dist/index.html", "x");
+        var mounts = "./data:/data, ./data/app.conf:/app.conf:ro, ./data/rules:/rules:ro, .:/app, ./dist:/site:ro";
+        deploy(mounts);
+        var first = last;
+        assertThat(first.archives()).containsKey("shop_files.dist");
+
+        services = List.of();
+        deploy(mounts);
+        assertThat(last.stack()).isEqualTo(first.stack());
     }
 }

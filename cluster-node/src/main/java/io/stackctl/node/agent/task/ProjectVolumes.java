@@ -120,7 +120,7 @@ final class ProjectVolumes {
                 restore(tools, task, mount, others);
             }
             for (var other : others) {
-                // With start-first, the task kept writing to its copy after its successor had started.
+                // A copy whose task still counted as running was not marked as imported.
                 if (isSameSlot(task, other)) {
                     var _ = importCopies(tools, other);
                 }
@@ -170,7 +170,7 @@ final class ProjectVolumes {
         });
     }
 
-    /** Imports the copies that the slot's last task on this node had where this task has a volume. */
+    /** Imports the copies that the slot's tasks on this node had where this task has a volume. A failed attempt leaves several. */
     private List<String> importCopies(TaskRunnerContext tools, TaskAssignment task) throws RuntimeFailure {
         var warnings = new ArrayList<String>();
         var earlier = desired.stream()
@@ -178,9 +178,16 @@ final class ProjectVolumes {
                 .filter(other -> isSameSlot(task, other))
                 .toList();
         for (var mount : volumes(task)) {
-            var found = tools.files().newestCopy(earlier, file -> isCopy(file) && hasTarget(file, mount));
-            if (found.isPresent() && !found.get().isImported()) {
-                var copy = found.get();
+            var copies = tools.files()
+                    .replacedCopies(
+                            earlier,
+                            file -> isCopy(file) && hasTarget(file, mount),
+                            other -> volumes(other).stream()
+                                    .anyMatch(its -> its.target().equals(mount.target())));
+            for (var copy : copies) {
+                if (copy.isImported()) {
+                    continue;
+                }
                 warnings.addAll(change(tools, mount, volume -> {
                     var archive = tools.contents().find(copy.file().content());
                     var uploaded = archive.isPresent()

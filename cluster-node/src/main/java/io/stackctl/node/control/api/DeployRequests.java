@@ -11,9 +11,11 @@ import io.stackctl.node.control.request.StackRequests;
 import io.stackctl.plan.Contents;
 import io.stackctl.plan.DeployOptions;
 import io.stackctl.plan.ObjectKind;
+import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.ConfigSpec;
 import io.stackctl.spec.ContentVersion;
 import io.stackctl.spec.SecretSpec;
+import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StackSpec;
 import io.stackctl.spec.archive.ArchiveConfigs;
 import io.stackctl.spec.archive.InvalidArchive;
@@ -66,8 +68,41 @@ final class DeployRequests {
                     "the cluster cannot keep a project's files in a volume yet: upgrade every manager first,"
                             + " or give the project's writable binds `x-bind: upload`");
         }
+        if (state.settings().format() >= ArchiveConfigs.SYNC_FORMAT && message.getProjectFiles()) {
+            refuseOlderClient(
+                    stack.services(),
+                    state.services()
+                            .values()
+                            .filter(live -> !live.removing())
+                            .map(state::spec)
+                            .toList());
+        }
         var resolved = digests.resolved(stack, message.getResolveImage(), state, logins);
         return new Read(new DeployRequests(vault, logins).request(message, resolved.spec()), resolved.unchecked());
+    }
+
+    /**
+     * An older CLI uploads every bound directory that has files, even if it has a volume. Only a current CLI labels a project's
+     * services to keep their anonymous volumes.
+     */
+    static void refuseOlderClient(List<ServiceSpec> wanted, List<ServiceSpec> running) throws DecodeException {
+        for (var spec : wanted) {
+            if (spec.mode().job() || AnonymousVolumes.generation(spec) > 0) {
+                continue;
+            }
+            var replaced = running.stream()
+                    .filter(live -> live.name().equals(spec.name()))
+                    .flatMap(live -> ArchiveConfigs.projectVolumes(live.container()).stream())
+                    .filter(volume -> spec.container().configs().stream()
+                            .anyMatch(config -> ArchiveConfigs.isWritable(config)
+                                    && config.target().equals(volume.target())))
+                    .findFirst();
+            if (replaced.isPresent()) {
+                throw new DecodeException("this CLI is older than the cluster, and would replace volume "
+                        + replaced.get().name().orElseThrow() + " of service " + spec.name()
+                        + " with a copy in memory: upgrade the CLI");
+            }
+        }
     }
 
     private static DeployOptions options(DeployRequest message) throws DecodeException {

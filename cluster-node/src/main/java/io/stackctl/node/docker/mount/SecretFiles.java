@@ -21,6 +21,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -135,22 +136,35 @@ public final class SecretFiles {
         return new SubpathMounts(root.resolve(task).resolve("subpaths"), memory);
     }
 
-    /** Of the tasks' copies of the matching uploads, returns the one that was unpacked last. */
-    public Optional<WritableCopy> newestCopy(List<TaskAssignment> tasks, Predicate<AssignedFile> matching) {
+    /**
+     * Of the copies of the matching uploads in one slot, returns those that a {@code successor} followed, oldest first. A copy that
+     * another copy replaced is left out, because the slot has run without its writes since.
+     */
+    public List<WritableCopy> replacedCopies(
+            List<TaskAssignment> slot, Predicate<AssignedFile> matching, Predicate<TaskAssignment> successor) {
+        // A task's directory last changes when its container is created.
+        var changed = new HashMap<TaskAssignment, Long>();
+        slot.forEach(task -> changed.put(
+                task, root.resolve(task.key().task().value()).toFile().lastModified()));
         var copies = new ArrayList<WritableCopy>();
-        for (var task : tasks) {
+        var last = Optional.<WritableCopy>empty();
+        for (var task : slot.stream()
+                .sorted(Comparator.comparing(task -> changed.getOrDefault(task, 0L)))
+                .toList()) {
+            if (successor.test(task)) {
+                last.ifPresent(copies::add);
+                last = Optional.empty();
+            }
             for (int i = 0; i < task.files().size(); i++) {
                 var content = UnpackedArchives.content(
                         root.resolve(task.key().task().value()).resolve(Integer.toString(i)));
                 if (matching.test(task.files().get(i)) && Files.exists(content)) {
-                    copies.add(new WritableCopy(task.key(), task.files().get(i), content));
+                    last = Optional.of(new WritableCopy(task.key(), task.files().get(i), content));
                 }
             }
         }
-        // A task's directory last changes when its container is created.
-        return copies.stream()
-                .max(Comparator.comparingLong(copy ->
-                        root.resolve(copy.task().task().value()).toFile().lastModified()));
+        last.ifPresent(copies::add);
+        return copies;
     }
 
     /** Returns the file's path in the container. */

@@ -1,0 +1,129 @@
+package io.stackctl.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.LocalVolume;
+import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.Slot;
+import io.stackctl.fixtures.SpecBuilder;
+import io.stackctl.schedule.NodeLoads;
+import io.stackctl.spec.ConfigSpec;
+import io.stackctl.spec.ContentVersion;
+import io.stackctl.spec.FileReference;
+import io.stackctl.spec.Immutable;
+import io.stackctl.spec.MountSpec;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.StackSpec;
+import io.stackctl.spec.archive.ArchiveConfigs;
+import io.stackctl.volume.VolumeScheduler;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A bound directory becomes a volume while its services already have data on their nodes. */
+class NewVolumePlacementTest {
+    private static final MountSpec CONF = volume("conf", Map.of(ArchiveConfigs.SOURCE_LABEL, "./conf"));
+
+    private final Deploys deploys = new Deploys();
+
+    @BeforeEach
+    void addNodes() {
+        deploys.change(new Change.PutSettings(deploys.state().settings().withFormat(ArchiveConfigs.SYNC_FORMAT)));
+        deploys.change(new Change.PutNode(node("node-a", ArchiveConfigs.FORMAT)));
+        deploys.change(new Change.PutNode(node("node-b", ArchiveConfigs.SYNC_FORMAT)));
+    }
+
+    @Test
+    void theDeployIsRefusedWhileTheNodeOfACopyIsTooOld() {
+        runWithCopy();
+
+        assertThat(deploys.refused(synced())).singleElement().asString().contains("node-a", "holds what tasks wrote");
+    }
+
+    @Test
+    void theTaskWaitsWhileTheNodeOfACopyIsPaused() {
+        runWithCopy();
+        var upgraded = node("node-a", ArchiveConfigs.SYNC_FORMAT);
+        deploys.change(new Change.PutNode(upgraded));
+        deploys.deploy(synced());
+        deploys.change(new Change.PutNode(upgraded.with(Node.Availability.PAUSE, Deploys.NOW)));
+
+        var state = deploys.state();
+        var key = state.services().values().findFirst().orElseThrow().spec();
+        assertThat(new VolumeScheduler(state).place(state, NodeLoads.of(state, Deploys.NOW), key, new Slot.Replica(1)))
+                .isInstanceOfSatisfying(
+                        VolumeScheduler.Decision.Waiting.class,
+                        waiting -> assertThat(waiting.reason()).contains("node node-a holds what tasks wrote"));
+    }
+
+    @Test
+    void aNewVolumeCannotJoinServicesWhoseDataIsOnDifferentNodes() {
+        var a = volume("a", Map.of());
+        var b = volume("b", Map.of());
+        deploys.deploy(Specs.stack("demo", service("a", a), service("b", b)));
+        var joined = Specs.stack("demo", service("a", a, CONF), service("b", b, CONF));
+        locate("a", "node-a");
+        locate("b", "node-b");
+
+        assertThat(deploys.refused(joined))
+                .singleElement()
+                .asString()
+                .contains("new volume conf", "`:ro` or `x-bind: upload`", "stackctl volume move b NODE");
+
+        locate("b", "node-a");
+        assertThat(deploys.deploy(joined).isEmpty()).isFalse();
+    }
+
+    private void locate(String name, String node) {
+        var id = new NodeId(node);
+        deploys.change(new Change.PutVolume(LocalVolume.named(name)
+                .with(id, LocalVolume.Copy.CURRENT)
+                .with(new LocalVolume.Claim("demo_" + name, 1), id)));
+    }
+
+    private void runWithCopy() {
+        deploys.deploy(withArchive(service("web"), ArchiveConfigs.WRITABLE));
+        deploys.settle();
+    }
+
+    private static StackSpec synced() {
+        return withArchive(service("web", CONF), ArchiveConfigs.SYNCED);
+    }
+
+    private static StackSpec withArchive(ServiceSpec spec, int mode) {
+        var driver = Optional.of(ArchiveConfigs.DRIVER);
+        var config = new ConfigSpec(
+                "files", Immutable.emptyMap(), Optional.of(new ContentVersion("v1").templated(driver)), driver);
+        var reference = new FileReference("files", Optional.empty(), "/conf", "0", "0", mode);
+        var service = spec.withContainer(spec.container().withFiles(List.of(), List.of(reference)));
+        return Specs.with(Specs.stack("demo", service), List.of(), List.of(config));
+    }
+
+    private static ServiceSpec service(String name, MountSpec... mounts) {
+        return Specs.mounts(SpecBuilder.service("demo_" + name).replicas(1).build(), mounts);
+    }
+
+    private static MountSpec volume(String name, Map<String, String> labels) {
+        return new MountSpec.Volume(
+                Optional.of(name),
+                "/" + name,
+                false,
+                false,
+                Optional.empty(),
+                Immutable.sorted(labels),
+                Optional.empty());
+    }
+
+    private static Node node(String name, int format) {
+        var node = Deploys.node(name);
+        var old = node.description();
+        return node.with(
+                new Node.Description(
+                        name, old.platform(), old.nanoCpus(), old.memoryBytes(), old.generic(), format, old.engine()),
+                Deploys.NOW);
+    }
+}
