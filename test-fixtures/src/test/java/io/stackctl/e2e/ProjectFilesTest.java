@@ -142,7 +142,7 @@ class ProjectFilesTest {
             assertThat(volume.resolve("own")).hasContent("kept");
 
             write("conf/site.conf", "two");
-            deploy(manager, "next", "./conf:/conf", "");
+            deploy(manager, "next", "./conf:/conf:ro", "");
             assertThat(volume.resolve("site.conf")).hasContent("two");
             manager.good("service", "rm", "shop_next");
             Await.until(
