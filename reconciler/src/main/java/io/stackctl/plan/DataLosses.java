@@ -50,16 +50,24 @@ final class DataLosses {
                 draft.planned.stream().anyMatch(service -> service.before().isEmpty())
                         ? claimedBy(draft.state(), draft.spec().name())
                         : List.<LocalVolume>of();
-        for (var service : draft.planned) {
-            service.before()
-                    .ifPresentOrElse(
-                            live -> finder.changed(live, service.spec()), () -> finder.created(service, earlier));
-        }
-        draft.steps.stream()
+        var pruned = draft.steps.stream()
                 .filter(step ->
                         step instanceof PlanStep.Remove && step.subject().kind() == ObjectKind.SERVICE)
                 .flatMap(step -> Owners.service(draft.state(), step.subject().name()).stream())
-                .forEach(finder::removed);
+                .toList();
+        var inherited = pruned.stream()
+                .flatMap(live -> MountContent.of(draft.state().spec(live)).stream())
+                .map(MountContent::volume)
+                .toList();
+        for (var service : draft.planned) {
+            if (service.before().isPresent()) {
+                finder.changed(service.before().get(), service.spec());
+            } else if (inherited.stream().noneMatch(volume -> mounts(service.spec(), volume))) {
+                // A renamed service continues the pruned one, and not an earlier service that had its new name.
+                finder.created(service, earlier);
+            }
+        }
+        pruned.forEach(finder::removed);
         finder.losses.addAll(CopyLosses.of(draft.state(), draft.planned));
         return finder.result();
     }

@@ -121,6 +121,17 @@ class DataLossesTest {
     }
 
     @Test
+    void aRenameToANameThatWasUsedBeforeIsComparedWithThePrunedService() {
+        var nested = volume("uploads", "/data/uploads");
+        running(stack(service("db", DATA, nested)), "uploads");
+        for (var name : List.of("data", "old")) {
+            deploys.change(new Change.PutVolume(located(name).with(new LocalVolume.Claim("demo_postgres", 1), NODE)));
+        }
+
+        assertThat(losses(stack(service("postgres", DATA, nested)))).isEmpty();
+    }
+
+    @Test
     void aVolumeOfAnotherStackIsNotNamed() {
         deploys.change(new Change.PutVolume(located("data")
                 .with(new LocalVolume.Claim("demo_x_db", 1), NODE)

@@ -60,6 +60,9 @@ final class DataLedger implements Invariant {
             var former = file.stack() + "_" + service.formerName;
             if (services.add(name) && removes(plan, former)) {
                 origins.put(name, origins.getOrDefault(former, former));
+            } else if (createsBesideAPrune(plan, name)) {
+                // It may continue a pruned service, and not the one that had its name before.
+                origins.put(name, name + "#" + ++records);
             }
         });
         // A name that returns beside its renamed self belongs to another service.
@@ -70,6 +73,15 @@ final class DataLedger implements Invariant {
                 origins.put(name, name + "#" + ++records);
             }
         }
+    }
+
+    private static boolean createsBesideAPrune(StackPlan plan, String service) {
+        return plan.steps().stream()
+                        .anyMatch(step -> step instanceof PlanStep.Create
+                                && step.subject().name().equals(service))
+                && plan.steps().stream()
+                        .anyMatch(step -> step instanceof PlanStep.Remove
+                                && step.subject().kind() == ObjectKind.SERVICE);
     }
 
     private static boolean removes(StackPlan plan, String service) {
