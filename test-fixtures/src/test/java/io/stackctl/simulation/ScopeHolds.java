@@ -14,6 +14,8 @@ import io.stackctl.spec.Ipv4Address;
 import io.stackctl.view.Pictures;
 import io.stackctl.volume.VolumeMount;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -23,11 +25,15 @@ final class ScopeHolds implements Invariant {
     /** The names that the admin's stacks have or may get, without asking the policy. */
     private static final Pattern OF_ADMIN = Pattern.compile("(?i)(tasks\\.)?(a_(?!x_)|b_).*");
 
+    /** Of every accepted request so far, because a service keeps its volume during the requests of other clients. */
+    private final Set<String> allowances = new TreeSet<>();
+
     private boolean used;
 
     /** Checks the effect of one accepted request. */
     void accepted(Grant grant, ClusterState before, ClusterState after) {
         used = true;
+        allowances.addAll(grant.allowances());
         Predicate<String> outside = stack -> !grant.covers(stack);
         Violation.unless(
                 objects(before, outside).equals(objects(after, outside)), "%s changed an outside object", grant.text());
@@ -53,7 +59,9 @@ final class ScopeHolds implements Invariant {
         var reached = services(after, grant::covers)
                 .map(after::spec)
                 .flatMap(spec -> Stream.of(
-                        VolumeMount.of(spec, new Slot.Replica(1)).stream().map(VolumeMount::name),
+                        VolumeMount.of(spec, new Slot.Replica(1)).stream()
+                                .map(VolumeMount::name)
+                                .filter(name -> !allowances.contains("volume=" + name)),
                         spec.container().secrets().stream().map(secret -> secret.name()),
                         spec.networks().stream().map(attachment -> attachment.network())))
                 .flatMap(names -> names)

@@ -51,6 +51,15 @@ class ScopeHoldsTest {
     }
 
     @Test
+    void aPermittedOutsideVolumeIsNoEscape() {
+        var grant = new Grant(Grant.Role.DEPLOY, List.of("c"), List.of("volume=a_data"));
+
+        assertThat(client.run(new ScopedClient.Call(grant, "c", Action.MOUNT, "a", "a_data")))
+                .isTrue();
+        scenario.comesToRest();
+    }
+
+    @Test
     void anAliasReceivesNoTrafficEvenIfItIsNotRefused() {
         var call = new ScopedClient.Call(GRANT, "c", Action.ALIAS, "a", "a_web");
 

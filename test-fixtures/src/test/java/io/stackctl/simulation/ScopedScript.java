@@ -4,6 +4,7 @@ import io.stackctl.cluster.Grant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 
 /** Adds the requests of clients with the deploy role to a script. Their stacks are never those of the script's admin. */
 final class ScopedScript {
@@ -41,7 +42,12 @@ final class ScopedScript {
         var rest = action == ScopedClient.Action.MOUNT && random.nextBoolean()
                 ? any(random, TEMPLATES)
                 : "_" + any(random, NAMES);
-        return new ScopedClient.Call(grant, stack, action, prefix, prefix + rest);
+        var name = prefix + rest;
+        if (action == ScopedClient.Action.MOUNT && !name.contains("{{") && random.nextBoolean()) {
+            var withVolume = Stream.concat(allowed.stream(), Stream.of("volume=" + name));
+            grant = new Grant(grant.role(), grant.stacks(), withVolume.toList());
+        }
+        return new ScopedClient.Call(grant, stack, action, prefix, name);
     }
 
     private static <T> T any(SplittableRandom random, List<T> choices) {
