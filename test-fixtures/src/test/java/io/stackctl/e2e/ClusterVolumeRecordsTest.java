@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /** Volumes that are created and deleted with Docker's own commands, on a manager and a worker. */
+@Tag("e2e")
 @Tag("cluster")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ClusterVolumeRecordsTest {

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the deploy role on a manager and a worker. Only the worker has an engine, so the manager cannot know its volumes and images. */
+@Tag("e2e")
 @Tag("cluster")
 class DeployRoleOnNodesTest {
     private static final String QUICK = "deploy: {restart_policy: {condition: none}, update_config: {monitor: 500ms}}";
