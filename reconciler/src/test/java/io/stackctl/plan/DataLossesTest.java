@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.NodeId;
-import io.stackctl.fixtures.SpecBuilder;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.MountSpec;
@@ -176,7 +175,7 @@ class DataLossesTest {
     }
 
     private static ServiceSpec service(String name, MountSpec... mounts) {
-        var spec = SpecBuilder.service("demo_" + name).build();
+        var spec = Specs.service("demo_" + name).withMode(new Mode.Replicated(1));
         return spec.withContainer(spec.container().withMounts(List.of(mounts)));
     }
 

@@ -7,12 +7,12 @@ import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Slot;
-import io.stackctl.fixtures.SpecBuilder;
 import io.stackctl.schedule.NodeLoads;
 import io.stackctl.spec.ConfigSpec;
 import io.stackctl.spec.ContentVersion;
 import io.stackctl.spec.FileReference;
 import io.stackctl.spec.Immutable;
+import io.stackctl.spec.Mode;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StackSpec;
@@ -104,7 +104,7 @@ class NewVolumePlacementTest {
     }
 
     private static ServiceSpec service(String name, MountSpec... mounts) {
-        return Specs.mounts(SpecBuilder.service("demo_" + name).replicas(1).build(), mounts);
+        return Specs.mounts(Specs.service("demo_" + name).withMode(new Mode.Replicated(1)), mounts);
     }
 
     private static MountSpec volume(String name, Map<String, String> labels) {

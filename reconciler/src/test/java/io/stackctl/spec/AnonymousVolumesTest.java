@@ -2,7 +2,7 @@ package io.stackctl.spec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stackctl.fixtures.SpecBuilder;
+import io.stackctl.plan.Specs;
 import io.stackctl.volume.VolumeMount;
 import java.util.List;
 import java.util.Optional;
@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 /** The names that a project's anonymous volumes get. */
 class AnonymousVolumesTest {
     private static ServiceSpec service(MountSpec... mounts) {
-        var spec = SpecBuilder.service("shop_db").replicas(2).build();
+        var spec = Specs.service("shop_db").withMode(new Mode.Replicated(2));
         return spec.withContainer(spec.container().withMounts(List.of(mounts)));
     }
 
