@@ -10,6 +10,7 @@ import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.Transaction;
 import io.stackctl.fixtures.RandomRecords;
+import io.stackctl.spec.Immutable;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -28,7 +29,7 @@ class TransactionDryRunTest {
                 task.slot(),
                 task.node(),
                 task.desired(),
-                task.status(),
+                task.status().withAnonymousVolumes(Immutable.emptyMap()),
                 Serving.PENDING,
                 task.born(),
                 task.createdAt(),
