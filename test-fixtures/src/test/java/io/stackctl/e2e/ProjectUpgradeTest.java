@@ -1,0 +1,99 @@
+package io.stackctl.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.fixtures.Await;
+import io.stackctl.fixtures.Commands;
+import io.stackctl.fixtures.engine.EngineOptions;
+import io.stackctl.fixtures.engine.TestEngine;
+import io.stackctl.fixtures.engine.TestImages;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A project that the previous release deployed keeps what its tasks have written, on a real engine. */
+@Tag("cluster")
+class ProjectUpgradeTest {
+    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final String IMAGE = "test/with-volume:1";
+    private static final String ROWS = "echo $(cat /store/rows /image/rows)";
+
+    @TempDir
+    private Path root;
+
+    @Test
+    void anonymousVolumesAndWritesToABoundDirectorySurviveTheUpgrade() throws Exception {
+        var previous = FormerBuild.of(FormerBuild.PREVIOUS);
+        try (var engine = TestEngine.start(EngineOptions.withLiveRestore());
+                var node = Installation.ofBuild(previous, root, engine.host(), true)) {
+            var docker = Commands.path("docker", "docker.io") + " -H " + engine.host();
+            good(node.shell(docker + " commit --change 'VOLUME /image' $(" + docker + " create " + TestImages.BOX + " true) " + IMAGE));
+            good(node.shell(previous.resolve("bin/stackctl") + " deploy --project -c " + project(1) + " demo"));
+            for (var service : List.of("db", "crashing")) {
+                exec(node, service, "echo a > /store/rows; echo b > /image/rows");
+            }
+            exec(node, "app", "echo c > /etc/app/attachment");
+            // The new CLI changes nothing while the cluster cannot keep the data.
+            assertThat(good(node.ask("deploy", "--project", "-c", project(1), "demo"))).doesNotContain("Updating");
+
+            node.upgrade();
+            var crashed = exec(node, "crashing", "hostname");
+            good(node.shell(docker + " kill " + crashed));
+            Await.until("the task is replaced", LIMIT, () -> {
+                var ended = node.ask("exec", "demo_crashing", "hostname");
+                return ended.code() == 0 && !ended.output().strip().equals(crashed);
+            });
+            assertThat(exec(node, "crashing", ROWS)).isEqualTo("a b");
+
+            for (int release = 2; release <= 3; release++) {
+                assertThat(good(node.ask("deploy", "--project", "-c", project(release), "demo")))
+                        .doesNotContain("can no longer reach");
+                assertThat(exec(node, "db", ROWS)).isEqualTo("a b");
+                assertThat(exec(node, "crashing", ROWS)).isEqualTo("a b");
+                assertThat(exec(node, "app", "echo $(cat /etc/app/attachment /etc/app/app.conf)")).isEqualTo("c " + release);
+            }
+
+            assertThat(good(node.ask("rollback", "--to", "1", "demo"))).contains("remains in volume demo_dir.settings");
+            assertThat(exec(node, "db", ROWS)).isEqualTo("a b");
+        }
+    }
+
+    private String project(int release) throws IOException {
+        var settings = Files.createDirectories(root.resolve("project/settings"));
+        Files.writeString(settings.resolve("app.conf"), release + "\n");
+        return Files.writeString(settings.resolveSibling("compose.yaml"), """
+                        x-service: &service
+                          image: %s
+                          command: [sleep, "100000"]
+                          environment: {RELEASE: "%d"}
+                          stop_signal: SIGKILL
+                          x-drain: 0s
+                          volumes: [/store]
+                          deploy:
+                            restart_policy: {condition: any, delay: 100ms}
+                            update_config: {monitor: 100ms}
+                            rollback_config: {monitor: 100ms}
+                        services:
+                          db: *service
+                          crashing: *service
+                          app: {<<: *service, image: %s, volumes: ["./settings:/etc/app"]}
+                        """.formatted(IMAGE, release, TestImages.BOX))
+                .toString();
+    }
+
+    private static String exec(Installation node, String service, String script) {
+        var ended = node.ask("exec", "demo_" + service, "--", "sh", "-c", script);
+        good(ended);
+        return ended.output().strip();
+    }
+
+    private static String good(Installation.Ended ended) {
+        assertThat(ended.code()).as(ended.all()).isZero();
+        return ended.all();
+    }
+}
