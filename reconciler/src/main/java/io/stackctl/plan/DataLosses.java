@@ -271,7 +271,10 @@ final class DataLosses {
             state.tasks()
                     .of(live.id())
                     .values()
-                    .filter(task -> task.desired() != Desired.READY && task.phase() != Phase.REJECTED)
+                    // A task that waits may be waiting for the volume's previous writer.
+                    .filter(task ->
+                            (task.desired() != Desired.READY || task.waiting().isPresent())
+                                    && task.phase() != Phase.REJECTED)
                     .forEach(task -> task.node().ifPresent(nodes::add));
         }
         if (!nodes.isEmpty()) {

@@ -32,14 +32,16 @@ class ProjectUpgradeTest {
         try (var engine = TestEngine.start(EngineOptions.withLiveRestore());
                 var node = Installation.ofBuild(previous, root, engine.host(), true)) {
             var docker = Commands.path("docker", "docker.io") + " -H " + engine.host();
-            good(node.shell(docker + " commit --change 'VOLUME /image' $(" + docker + " create " + TestImages.BOX + " true) " + IMAGE));
+            good(node.shell(docker + " commit --change 'VOLUME /image' $(" + docker + " create " + TestImages.BOX
+                    + " true) " + IMAGE));
             good(node.shell(previous.resolve("bin/stackctl") + " deploy --project -c " + project(1) + " demo"));
             for (var service : List.of("db", "crashing")) {
                 exec(node, service, "echo a > /store/rows; echo b > /image/rows");
             }
             exec(node, "app", "echo c > /etc/app/attachment");
             // The new CLI changes nothing while the cluster cannot keep the data.
-            assertThat(good(node.ask("deploy", "--project", "-c", project(1), "demo"))).doesNotContain("Updating");
+            assertThat(good(node.ask("deploy", "--project", "-c", project(1), "demo")))
+                    .doesNotContain("Updating");
 
             node.upgrade();
             var crashed = exec(node, "crashing", "hostname");
@@ -55,7 +57,8 @@ class ProjectUpgradeTest {
                         .doesNotContain("can no longer reach");
                 assertThat(exec(node, "db", ROWS)).isEqualTo("a b");
                 assertThat(exec(node, "crashing", ROWS)).isEqualTo("a b");
-                assertThat(exec(node, "app", "echo $(cat /etc/app/attachment /etc/app/app.conf)")).isEqualTo("c " + release);
+                assertThat(exec(node, "app", "echo $(cat /etc/app/attachment /etc/app/app.conf)"))
+                        .isEqualTo("c " + release);
             }
 
             assertThat(good(node.ask("rollback", "--to", "1", "demo"))).contains("remains in volume demo_dir.settings");

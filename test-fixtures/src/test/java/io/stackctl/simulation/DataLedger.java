@@ -60,8 +60,9 @@ final class DataLedger implements Invariant {
             var former = file.stack() + "_" + service.formerName;
             if (services.add(name) && removes(plan, former)) {
                 origins.put(name, origins.getOrDefault(former, former));
-            } else if (createsBesideAPrune(plan, name)) {
-                // It may continue a pruned service, and not the one that had its name before.
+            } else if (creates(plan, name) && (prunes(plan) || origins.containsKey(name))) {
+                // It need not continue the service that had its name before, which may itself have been a failed
+                // rename.
                 origins.put(name, name + "#" + ++records);
             }
         });
@@ -75,13 +76,16 @@ final class DataLedger implements Invariant {
         }
     }
 
-    private static boolean createsBesideAPrune(StackPlan plan, String service) {
+    private static boolean creates(StackPlan plan, String service) {
         return plan.steps().stream()
-                        .anyMatch(step -> step instanceof PlanStep.Create
-                                && step.subject().name().equals(service))
-                && plan.steps().stream()
-                        .anyMatch(step -> step instanceof PlanStep.Remove
-                                && step.subject().kind() == ObjectKind.SERVICE);
+                .anyMatch(step ->
+                        step instanceof PlanStep.Create && step.subject().name().equals(service));
+    }
+
+    private static boolean prunes(StackPlan plan) {
+        return plan.steps().stream()
+                .anyMatch(step ->
+                        step instanceof PlanStep.Remove && step.subject().kind() == ObjectKind.SERVICE);
     }
 
     private static boolean removes(StackPlan plan, String service) {

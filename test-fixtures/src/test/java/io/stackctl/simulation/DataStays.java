@@ -113,6 +113,15 @@ final class DataStays implements Invariant {
             return;
         }
         var source = RunOnce.source(spec);
+        if (source.filter(name -> world.state
+                        .specs()
+                        .values()
+                        .anyMatch(other ->
+                                other.name().equals(name) && other.mode().onEachNode()))
+                .isPresent()) {
+            // The pre-deploy command of a new global service may run on any of its nodes.
+            volumes(spec, task.slot()).map(DataStays::name).forEach(preexisting::remove);
+        }
         if (source.flatMap(world::service)
                 .filter(service -> world.state.spec(service).mode().onEachNode())
                 .isPresent()) {
