@@ -18,6 +18,7 @@ import java.util.SortedMap;
  * @param description the node's latest self-description
  * @param transit the address to which other nodes forward traffic for this node's tasks; empty while the node has no
  *     data path
+ * @param conditions the problems that its agent last reported, at most one of each kind
  */
 public record Node(
         NodeId id,
@@ -29,9 +30,37 @@ public record Node(
         NodeStatus status,
         Instant createdAt,
         Instant updatedAt,
-        Optional<Ipv4Address> transit) {
+        Optional<Ipv4Address> transit,
+        List<NodeCondition> conditions) {
     public Node {
         labels = Immutable.sorted((Map<String, String>) labels);
+        conditions = List.copyOf(conditions);
+    }
+
+    /** Creates a node without conditions. */
+    public Node(
+            NodeId id,
+            int incarnation,
+            Role role,
+            Availability availability,
+            SortedMap<String, String> labels,
+            Description description,
+            NodeStatus status,
+            Instant createdAt,
+            Instant updatedAt,
+            Optional<Ipv4Address> transit) {
+        this(
+                id,
+                incarnation,
+                role,
+                availability,
+                labels,
+                description,
+                status,
+                createdAt,
+                updatedAt,
+                transit,
+                List.of());
     }
 
     /** Creates a node without a transit address. */
@@ -59,7 +88,8 @@ public record Node(
                 status,
                 createdAt,
                 updatedAt,
-                Optional.of(given));
+                Optional.of(given),
+                conditions);
     }
 
     /** Managers store the cluster state and make decisions. Nodes of both roles run tasks. */
@@ -326,15 +356,16 @@ public record Node(
     }
 
     public Node with(NodeStatus other, Instant at) {
-        return new Node(id, incarnation, role, availability, labels, description, other, createdAt, at, transit);
+        return new Node(
+                id, incarnation, role, availability, labels, description, other, createdAt, at, transit, conditions);
     }
 
     public Node with(Description other, Instant at) {
-        return new Node(id, incarnation, role, availability, labels, other, status, createdAt, at, transit);
+        return new Node(id, incarnation, role, availability, labels, other, status, createdAt, at, transit, conditions);
     }
 
     public Node with(Availability other, Instant at) {
-        return new Node(id, incarnation, role, other, labels, description, status, createdAt, at, transit);
+        return new Node(id, incarnation, role, other, labels, description, status, createdAt, at, transit, conditions);
     }
 
     /**
@@ -344,7 +375,7 @@ public record Node(
      */
     public Node with(Role other, Instant at) {
         int next = role == other ? incarnation : incarnation + 1;
-        return new Node(id, next, other, availability, labels, description, status, createdAt, at, transit);
+        return new Node(id, next, other, availability, labels, description, status, createdAt, at, transit, conditions);
     }
 
     public Node with(Map<String, String> other, Instant at) {
@@ -358,6 +389,16 @@ public record Node(
                 status,
                 createdAt,
                 at,
-                transit);
+                transit,
+                conditions);
+    }
+
+    public boolean has(NodeCondition.Kind kind) {
+        return conditions.stream().anyMatch(condition -> condition.kind() == kind);
+    }
+
+    public Node withConditions(List<NodeCondition> other, Instant at) {
+        return new Node(
+                id, incarnation, role, availability, labels, description, status, createdAt, at, transit, other);
     }
 }

@@ -224,6 +224,12 @@ public final class ClusterEvents {
         if (!old.labels().equals(node.labels())) {
             tell(node, "update", "labels");
         }
+        old.conditions().stream()
+                .filter(condition -> !node.has(condition.kind()))
+                .forEach(ended -> tell(node, "condition-cleared", ended.kind().label()));
+        node.conditions().stream()
+                .filter(condition -> !old.has(condition.kind()))
+                .forEach(begun -> tell(node, "condition", begun.text()));
     }
 
     private void tell(Node node, String action, String message) {

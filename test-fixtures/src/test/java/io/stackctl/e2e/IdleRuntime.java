@@ -93,7 +93,8 @@ final class IdleRuntime implements ContainerRuntime {
                 64_000_000_000L,
                 256L << 30,
                 Immutable.emptyMap(),
-                false);
+                false,
+                Optional.empty());
     }
 
     @Override

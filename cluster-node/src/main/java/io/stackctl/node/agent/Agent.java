@@ -3,6 +3,7 @@ package io.stackctl.node.agent;
 import io.stackctl.cluster.DataPath;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Revision;
+import io.stackctl.node.agent.condition.ConditionMonitor;
 import io.stackctl.node.agent.image.LoadedImages;
 import io.stackctl.node.agent.link.ManagerLink;
 import io.stackctl.node.agent.link.ManagerLink.LinkBroken;
@@ -45,6 +46,7 @@ public final class Agent implements AutoCloseable {
     private final HostProber host;
     private final Optional<LoadedImages> images;
     private final DesiredStateApplier follower;
+    private final ConditionMonitor conditions;
     private final WakeSignal redescribe = new WakeSignal();
     private final Thread sessions;
     private final Thread descriptions;
@@ -111,6 +113,7 @@ public final class Agent implements AutoCloseable {
         images.ifPresent(worker.images()::loadWith);
         worker.images().users().storeIn(disk.sibling("image-users"));
         this.follower = new DesiredStateApplier(worker, reporter, plane, disk, this::followed);
+        this.conditions = new ConditionMonitor(worker.leases()::now, () -> current.ifPresent(AgentSession::speak));
         this.sessions = Thread.ofVirtual().name("sessions").unstarted(this::keepSession);
         this.descriptions = Thread.ofVirtual().name("descriptions").unstarted(this::keepDescribing);
     }
@@ -132,6 +135,7 @@ public final class Agent implements AutoCloseable {
         worker.start();
         follower.start();
         images.ifPresent(LoadedImages::start);
+        conditions.start();
         descriptions.start();
         sessions.start();
     }
@@ -139,6 +143,11 @@ public final class Agent implements AutoCloseable {
     /** Sets the callback to run when a manager reports that this node was removed from the cluster. */
     public void onRemoved(Runnable callback) {
         onRemoved = callback;
+    }
+
+    /** The checks whose results the agent reports. Add checks before {@link #start}. */
+    public ConditionMonitor conditions() {
+        return conditions;
     }
 
     /** The revision last applied to the node's DNS and load balancing. */
@@ -208,7 +217,14 @@ public final class Agent implements AutoCloseable {
     private String session(RetryBackoff pauses) throws InterruptedException {
         try (var open = link.open()) {
             var session = new AgentSession(
-                    settings.owner(), open, worker, reporter, follower, clients, new PendingProbeResults(ways, host));
+                    settings.owner(),
+                    open,
+                    worker,
+                    reporter,
+                    follower,
+                    clients,
+                    new PendingProbeResults(ways, host),
+                    conditions);
             session.hello(
                     settings.incarnation(),
                     settings.address(),
@@ -257,6 +273,7 @@ public final class Agent implements AutoCloseable {
         current.ifPresent(session -> session.goodbye(back));
         sessions.interrupt();
         descriptions.interrupt();
+        conditions.close();
         follower.close();
         ways.close();
         clients.close();

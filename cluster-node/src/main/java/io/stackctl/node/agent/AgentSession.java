@@ -2,7 +2,9 @@ package io.stackctl.node.agent;
 
 import io.stackctl.cluster.Bytes;
 import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodeCondition;
 import io.stackctl.cluster.Revision;
+import io.stackctl.node.agent.condition.ConditionMonitor;
 import io.stackctl.node.agent.link.ContentAssembler;
 import io.stackctl.node.agent.link.ManagerLink;
 import io.stackctl.node.agent.link.ManagerLink.LinkBroken;
@@ -16,6 +18,7 @@ import io.stackctl.node.limits.Limits;
 import io.stackctl.node.trust.ClockSkew;
 import io.stackctl.view.AssignedFile.ContentKey;
 import io.stackctl.view.NodePicture;
+import io.stackctl.wire.ConditionReport;
 import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.DesiredNodeStateCodec;
 import io.stackctl.wire.FieldFormats;
@@ -58,6 +61,7 @@ final class AgentSession {
     private final DesiredStateApplier follower;
     private final ClientRequests clients;
     private final PendingProbeResults probes;
+    private final ConditionMonitor conditions;
     private final WakeSignal news = new WakeSignal();
     private final CountDownLatch over = new CountDownLatch(1);
     private Optional<Revision> followed = Optional.empty();
@@ -67,6 +71,7 @@ final class AgentSession {
     private Optional<NodePicture> picture = Optional.empty();
     private Revision told = Revision.ZERO;
     private Optional<Node.Description> described = Optional.empty();
+    private Optional<ConditionReport> reportedConditions = Optional.empty();
     private long sequence;
     /** The sequence number and send time of the last report batch. Used only by the sender thread. */
     private long reported;
@@ -94,7 +99,8 @@ final class AgentSession {
             Reporter reporter,
             DesiredStateApplier follower,
             ClientRequests clients,
-            PendingProbeResults probes) {
+            PendingProbeResults probes,
+            ConditionMonitor conditions) {
         this.owner = owner;
         this.session = session;
         this.worker = worker;
@@ -102,6 +108,7 @@ final class AgentSession {
         this.follower = follower;
         this.clients = clients;
         this.probes = probes;
+        this.conditions = conditions;
     }
 
     void hello(int incarnation, String address, Node.Description node, Revision revision)
@@ -361,11 +368,14 @@ final class AgentSession {
         }
         // Added here because whatever blocks the node may also block the thread that describes it.
         var current = description.map(known -> known.withSyncError(follower.syncError()));
-        if (current.isPresent() && !current.equals(described)) {
+        var checked =
+                formats < NodeCondition.FORMAT ? Optional.<ConditionReport>empty() : Optional.of(conditions.report());
+        if (current.isPresent() && !(current.equals(described) && checked.equals(reportedConditions))) {
             described = current;
-            var node = NodeCodec.toMessage(current.get());
-            return Optional.of(message.setDescribed(Described.newBuilder().setDescription(node))
-                    .build());
+            reportedConditions = checked;
+            var node = Described.newBuilder().setDescription(NodeCodec.toMessage(current.get()));
+            checked.ifPresent(report -> node.setConditions(report.toMessage()));
+            return Optional.of(message.setDescribed(node).build());
         }
         if (certified.isPresent()) {
             var root = certified.get();

@@ -3,7 +3,9 @@ package io.stackctl.node.docker;
 import io.stackctl.cluster.Node;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Platform;
+import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 
 /**
@@ -13,6 +15,7 @@ import java.util.SortedMap;
  * @param nanoCpus the total CPU capacity; 10^9 is one CPU
  * @param generic the generic resources in the engine's configuration, counted by kind
  * @param swarm whether the engine is in swarm mode
+ * @param rootDirectory where the engine stores images, containers and volumes; empty if it does not report that
  */
 public record EngineDescription(
         Node.Engine engine,
@@ -21,7 +24,8 @@ public record EngineDescription(
         long nanoCpus,
         long memoryBytes,
         SortedMap<String, Long> generic,
-        boolean swarm) {
+        boolean swarm,
+        Optional<Path> rootDirectory) {
     public EngineDescription {
         generic = Immutable.sorted((Map<String, Long>) generic);
     }

@@ -2,9 +2,11 @@ package io.stackctl.node.docker;
 
 import io.stackctl.cluster.Node;
 import io.stackctl.spec.Platform;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
@@ -30,7 +32,10 @@ public final class EngineReader {
                 info.path("MemTotal").asLong(0),
                 generic(info.path("GenericResources")),
                 List.of("active", "locked", "pending")
-                        .contains(info.path("Swarm").path("LocalNodeState").asString("")));
+                        .contains(info.path("Swarm").path("LocalNodeState").asString("")),
+                Optional.of(info.path("DockerRootDir").asString(""))
+                        .filter(root -> root.startsWith("/"))
+                        .map(Path::of));
     }
 
     /**

@@ -5,6 +5,7 @@ import io.stackctl.cluster.DataPath;
 import io.stackctl.cluster.HostNetworks;
 import io.stackctl.cluster.NetworkId;
 import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodeCondition;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.wire.proto.AttachedContainerMessage;
@@ -12,6 +13,8 @@ import io.stackctl.wire.proto.DataPathMessage;
 import io.stackctl.wire.proto.EngineMessage;
 import io.stackctl.wire.proto.HostNetworksMessage;
 import io.stackctl.wire.proto.NodeAvailabilityMessage;
+import io.stackctl.wire.proto.NodeConditionKindMessage;
+import io.stackctl.wire.proto.NodeConditionMessage;
 import io.stackctl.wire.proto.NodeDescriptionMessage;
 import io.stackctl.wire.proto.NodeMessage;
 import io.stackctl.wire.proto.NodeRoleMessage;
@@ -26,6 +29,8 @@ public final class NodeCodec {
             EnumTable.of(Node.Availability.class, NodeAvailabilityMessage.class, "NODE_AVAILABILITY_");
     private static final EnumTable<Node.State, NodeStateMessage> STATE =
             EnumTable.of(Node.State.class, NodeStateMessage.class, "NODE_STATE_");
+    static final EnumTable<NodeCondition.Kind, NodeConditionKindMessage> CONDITION =
+            EnumTable.of(NodeCondition.Kind.class, NodeConditionKindMessage.class, "NODE_CONDITION_");
 
     private NodeCodec() {}
 
@@ -41,6 +46,11 @@ public final class NodeCodec {
                 .setCreatedAt(Scalars.toMessage(node.createdAt()))
                 .setUpdatedAt(Scalars.toMessage(node.updatedAt()));
         node.transit().ifPresent(address -> message.setTransit(address.bits()));
+        node.conditions()
+                .forEach(condition -> message.addConditions(NodeConditionMessage.newBuilder()
+                        .setKind(CONDITION.toMessage(condition.kind()))
+                        .setMessage(condition.message())
+                        .setBeganAt(Scalars.toMessage(condition.since()))));
         return message.build();
     }
 
@@ -75,7 +85,13 @@ public final class NodeCodec {
                 status(message.getStatus()),
                 Scalars.fromMessage(message.getCreatedAt()),
                 Scalars.fromMessage(message.getUpdatedAt()),
-                Decoding.when(message.hasTransit(), message.getTransit(), Ipv4Address::new));
+                Decoding.when(message.hasTransit(), message.getTransit(), Ipv4Address::new),
+                Decoding.each(
+                        message.getConditionsList(),
+                        condition -> new NodeCondition(
+                                CONDITION.fromMessage(condition.getKind()),
+                                condition.getMessage(),
+                                Scalars.fromMessage(condition.getBeganAt()))));
     }
 
     private static NodeStatusMessage.Builder status(Node.NodeStatus status) {

@@ -255,6 +255,8 @@ final class Leadership {
             }
             case Message.Described(var node, var description) ->
                 turn.add("node changed", NodeReports.described(turn.draft(), node, description, clock.now()));
+            case Message.Checked(var node, var report) ->
+                turn.add("node conditions", NodeReports.checked(turn.draft(), node, report, clock.now()));
             case Message.Certified(var node, var root) ->
                 turn.add("certificate of " + node, RootRotation.certified(turn.draft(), node, root));
             case Message.SessionEnded(var node, var session, var back, var silence) ->

@@ -6,6 +6,7 @@ import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.Status;
 import io.stackctl.cluster.TaskKey;
 import io.stackctl.node.trust.Principal;
+import io.stackctl.wire.ConditionReport;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -37,6 +38,9 @@ public sealed interface Message {
     record Joined(NodeId node, long session, Node.Description description, String address) implements OfNode {}
 
     record Described(NodeId node, Node.Description description) implements OfNode {}
+
+    /** The results of a node's checks of its host. */
+    record Checked(NodeId node, ConditionReport report) implements OfNode {}
 
     /** A node's certificate chains to the root certificate with this digest, and the node trusts that root. */
     record Certified(NodeId node, String root) implements OfNode {}

@@ -4,8 +4,12 @@ import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Lag;
 import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodeCondition;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.node.io.Strings;
+import io.stackctl.wire.ConditionReport;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -18,6 +22,8 @@ final class NodeReports {
         return state.nodes().get(id).stream()
                 .map(node -> node.with(greeted(node.description(), description), now)
                         .with(new Node.NodeStatus(Node.State.READY, Lag.of(node).message(), address), now))
+                // A daemon that was downgraded would never end its conditions.
+                .map(node -> description.formats() < NodeCondition.FORMAT ? node.withConditions(List.of(), now) : node)
                 // Every node reconnects after a leader change, and each changed node makes the reconciler examine its
                 // services.
                 .filter(node -> state.nodes()
@@ -62,5 +68,32 @@ final class NodeReports {
                 .filter(node -> !node.description().equals(description))
                 .<Change>map(node -> new Change.PutNode(node.with(description, now)))
                 .toList();
+    }
+
+    /** The leader's clock dates a condition, because the node's clock may be the problem. */
+    static List<Change> checked(ClusterState state, NodeId id, ConditionReport report, Instant now) {
+        var node = state.nodes().get(id);
+        if (node.isEmpty() || state.settings().format() < NodeCondition.FORMAT) {
+            return List.of();
+        }
+        var stored = node.get().conditions();
+        var next = new ArrayList<NodeCondition>();
+        for (var kind : NodeCondition.Kind.values()) {
+            var known = stored.stream()
+                    .filter(condition -> condition.kind() == kind)
+                    .findFirst();
+            var message = report.problems().get(kind);
+            if (message != null) {
+                next.add(new NodeCondition(
+                        kind,
+                        Strings.atMost(message, NodeCondition.MESSAGE_LENGTH),
+                        known.map(NodeCondition::since).orElse(now)));
+            } else if (report.undecided().contains(kind)) {
+                known.ifPresent(next::add);
+            }
+        }
+        return next.equals(stored)
+                ? List.of()
+                : List.of(new Change.PutNode(node.get().withConditions(next, now)));
     }
 }

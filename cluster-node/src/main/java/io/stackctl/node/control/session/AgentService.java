@@ -25,12 +25,14 @@ import io.stackctl.node.trust.Caller;
 import io.stackctl.node.trust.ClockSkew;
 import io.stackctl.node.trust.PeerAddress;
 import io.stackctl.node.trust.Removal;
+import io.stackctl.wire.ConditionReport;
 import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.Nanos;
 import io.stackctl.wire.NodeCodec;
 import io.stackctl.wire.StatusCodec;
 import io.stackctl.wire.proto.AgentMessage;
 import io.stackctl.wire.proto.AgentsGrpc;
+import io.stackctl.wire.proto.Described;
 import io.stackctl.wire.proto.ExecInput;
 import io.stackctl.wire.proto.ExecOutput;
 import io.stackctl.wire.proto.Hello;
@@ -194,9 +196,7 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
                 case HELLO -> hello(message.getHello());
                 case REPORTS -> reports(open(), message.getReports());
                 case APPLIED -> open().applied(new Revision(message.getApplied().getRevision()));
-                case DESCRIBED ->
-                    loop.tell(new Message.Described(
-                            open().node(), description(message.getDescribed().getDescription())));
+                case DESCRIBED -> described(open().node(), message.getDescribed());
                 case CERTIFIED ->
                     loop.tell(new Message.Certified(
                             open().node(), message.getCertified().getRoot()));
@@ -284,6 +284,14 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
                         .asException();
             }
             return NodeCodec.fromMessage(said);
+        }
+
+        private void described(NodeId node, Described said)
+                throws StatusException, DecodeException, InterruptedException {
+            loop.tell(new Message.Described(node, description(said.getDescription())));
+            if (said.hasConditions()) {
+                loop.tell(new Message.Checked(node, ConditionReport.fromMessage(said.getConditions())));
+            }
         }
 
         private void warnOfClock(NodeId node, long sentAt) {

@@ -1,0 +1,16 @@
+package io.stackctl.node.agent.condition;
+
+import java.io.IOException;
+import java.util.Optional;
+
+/** Observes one thing that a node's tasks depend on. It has a thread of its own, so it may block. */
+@FunctionalInterface
+public interface ConditionCheck {
+    /**
+     * Returns what is wrong and what to do about it, or empty if nothing is. Each change of the text is a write to the
+     * Raft log, so it should contain no changing numbers.
+     *
+     * @throws IOException if the check cannot tell; the previous verdict then stays
+     */
+    Optional<String> problem() throws IOException, InterruptedException;
+}

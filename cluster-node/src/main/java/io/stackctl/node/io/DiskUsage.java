@@ -1,0 +1,95 @@
+package io.stackctl.node.io;
+
+import static java.lang.foreign.ValueLayout.ADDRESS;
+import static java.lang.foreign.ValueLayout.JAVA_INT;
+import static java.lang.foreign.ValueLayout.JAVA_LONG;
+
+import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.invoke.MethodHandle;
+import java.nio.file.Path;
+
+/**
+ * The space and inodes of a file system that are available without root's reserve. Each threshold is the smaller of a
+ * share and an amount, so that neither a small nor a very large disk raises a false alarm.
+ *
+ * @param inodes 0 on a file system that allocates inodes dynamically, such as btrfs
+ */
+public record DiskUsage(long bytes, long freeBytes, long inodes, long freeInodes) {
+    private static final int LOW_PERCENT = 10;
+    private static final long LOW_BYTES = 2L << 30;
+    private static final long LOW_INODES = 50_000;
+    private static final int FULL_PERCENT = 2;
+    private static final long FULL_BYTES = 128L << 20;
+    private static final long FULL_INODES = 2_000;
+
+    public boolean low() {
+        return lowOnSpace() || lowOnInodes();
+    }
+
+    public boolean full() {
+        return outOfSpace() || outOfInodes();
+    }
+
+    public boolean lowOnSpace() {
+        return below(freeBytes, bytes, LOW_PERCENT, LOW_BYTES);
+    }
+
+    public boolean lowOnInodes() {
+        return below(freeInodes, inodes, LOW_PERCENT, LOW_INODES);
+    }
+
+    public boolean outOfSpace() {
+        return below(freeBytes, bytes, FULL_PERCENT, FULL_BYTES);
+    }
+
+    public boolean outOfInodes() {
+        return below(freeInodes, inodes, FULL_PERCENT, FULL_INODES);
+    }
+
+    private static boolean below(long free, long total, int percent, long amount) {
+        return total > 0 && free >= 0 && free < amount && free * 100.0 < (double) total * percent;
+    }
+
+    /** Measures the file system that contains the path. Java's own API does not report inodes. */
+    public static DiskUsage of(Path path) throws IOException {
+        int result;
+        long[] fields;
+        try (var arena = Arena.ofConfined()) {
+            var struct = arena.allocate(JAVA_LONG, Statvfs.LONGS);
+            result = (int) Statvfs.CALL.invokeExact(arena.allocateFrom(path.toString()), struct);
+            fields = struct.toArray(JAVA_LONG);
+        } catch (Throwable bug) {
+            throw new IllegalStateException(bug);
+        }
+        if (result != 0) {
+            throw new IOException("cannot read the free space of " + path);
+        }
+        long block = fields[Statvfs.FRSIZE];
+        return new DiskUsage(
+                block * fields[Statvfs.BLOCKS],
+                block * fields[Statvfs.BAVAIL],
+                fields[Statvfs.FILES],
+                fields[Statvfs.FAVAIL]);
+    }
+
+    /** The function, and the positions of the fields in its struct on 64-bit Linux. */
+    private static final class Statvfs {
+        static final int FRSIZE = 1;
+        static final int BLOCKS = 2;
+        static final int BAVAIL = 4;
+        static final int FILES = 5;
+        static final int FAVAIL = 7;
+        static final int LONGS = 32;
+
+        @SuppressWarnings("restricted") // The daemon is started with native access.
+        static final MethodHandle CALL = Linker.nativeLinker()
+                .downcallHandle(
+                        Linker.nativeLinker().defaultLookup().findOrThrow("statvfs"),
+                        FunctionDescriptor.of(JAVA_INT, ADDRESS, ADDRESS));
+
+        private Statvfs() {}
+    }
+}

@@ -1,0 +1,117 @@
+package io.stackctl.node.agent;
+
+import static io.stackctl.node.agent.WorkerFixture.LIMIT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.cluster.NodeCondition;
+import io.stackctl.cluster.NodeCondition.Kind;
+import io.stackctl.fixtures.Await;
+import io.stackctl.node.store.LogFormat;
+import io.stackctl.wire.ConditionReport;
+import io.stackctl.wire.DecodeException;
+import io.stackctl.wire.proto.AgentMessage;
+import io.stackctl.wire.proto.ManagerMessage;
+import io.stackctl.wire.proto.Standing;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An agent sends the results of its checks to managers that can store them. */
+class ConditionReportTest {
+    private final FakeManager manager = new FakeManager();
+    private final WorkerFixture bench;
+    private final Agent agent;
+    private volatile Optional<String> dns = Optional.of("no server\n  responds");
+
+    ConditionReportTest(@TempDir Path directory) throws IOException {
+        bench = new WorkerFixture(directory.resolve("secrets"));
+        agent = new Agent(
+                new Agent.Settings(WorkerFixture.OWNER, 1, LogFormat.HIGHEST, ""),
+                manager,
+                bench.worker,
+                bench.reporter,
+                bench.engine,
+                _ -> {},
+                new LocalState(directory.resolve("agent/assignment")));
+        var often = Duration.ofMillis(1);
+        agent.conditions().watch(Kind.DNS, often, () -> dns);
+        agent.conditions().watch(Kind.ROUTES, often, () -> {
+            throw new IllegalStateException("a bug that this test provokes");
+        });
+        agent.start();
+        awaitSession(1);
+    }
+
+    @AfterEach
+    void close() {
+        agent.close();
+        bench.close();
+    }
+
+    @Test
+    void aProblemIsReportedToEachLeaderUntilItEnds() {
+        tellFormat(NodeCondition.FORMAT);
+        awaitProblems(Map.of(Kind.DNS, "no server responds"));
+
+        manager.endSession();
+        awaitSession(2);
+        manager.heard.clear();
+        tellFormat(NodeCondition.FORMAT);
+        awaitProblems(Map.of(Kind.DNS, "no server responds"));
+
+        dns = Optional.empty();
+        awaitProblems(Map.of());
+    }
+
+    @Test
+    void anOlderClusterGetsConditionsOnlyAfterItsUpgrade() {
+        tellFormat(NodeCondition.FORMAT - 1);
+        Await.until("the agent has found the problem", LIMIT, () -> {
+            bench.clock.pass(Duration.ofSeconds(1));
+            return agent.conditions().has(Kind.DNS) && manager.heard.stream().anyMatch(AgentMessage::hasDescribed);
+        });
+        assertThat(latest()).isEmpty();
+
+        tellFormat(NodeCondition.FORMAT);
+        awaitProblems(Map.of(Kind.DNS, "no server responds"));
+    }
+
+    private void awaitSession(int number) {
+        Await.until(
+                "the session is open",
+                LIMIT,
+                () -> manager.heard.stream().filter(AgentMessage::hasHello).count() == number);
+    }
+
+    private void tellFormat(int format) {
+        var standing = Standing.newBuilder().setFormats(format).setHeartbeatMillis(20);
+        manager.tell(ManagerMessage.newBuilder().setStanding(standing).build());
+    }
+
+    private void awaitProblems(Map<Kind, String> expected) {
+        Await.until("the agent reports " + expected, LIMIT, () -> {
+            bench.clock.pass(Duration.ofSeconds(1));
+            return latest().equals(Optional.of(new ConditionReport(expected, Set.of(Kind.ROUTES))));
+        });
+    }
+
+    private Optional<ConditionReport> latest() {
+        var message = manager.heard.stream()
+                .map(AgentMessage::getDescribed)
+                .filter(described -> described.hasConditions())
+                .reduce((_, later) -> later);
+        try {
+            return message.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(ConditionReport.fromMessage(message.get().getConditions()));
+        } catch (DecodeException damaged) {
+            throw new AssertionError(damaged);
+        }
+    }
+}

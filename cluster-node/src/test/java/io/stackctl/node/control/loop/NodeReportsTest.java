@@ -1,0 +1,95 @@
+package io.stackctl.node.control.loop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.ClusterSettings;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodeCondition;
+import io.stackctl.cluster.NodeCondition.Kind;
+import io.stackctl.event.ClusterEvents;
+import io.stackctl.fixtures.NodeBuilder;
+import io.stackctl.wire.ConditionReport;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** How the leader stores the conditions that an agent reports. */
+class NodeReportsTest {
+    private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
+    private static final Node NODE = NodeBuilder.node("n1", 1L << 30, START);
+
+    private ClusterState state = ClusterState.EMPTY.with(List.of(
+            new Change.PutSettings(ClusterSettings.INITIAL.withFormat(NodeCondition.FORMAT)),
+            new Change.PutNode(NODE)));
+    private Instant now = START;
+
+    @Test
+    void aConditionKeepsItsStartAndCausesOneEventAtEachEnd() {
+        assertThat(report(Map.of(Kind.DNS, "first"))).containsExactly("condition dns: first");
+        var began = now;
+
+        assertThat(report(Map.of(Kind.DNS, "second"))).isEmpty();
+        assertThat(stored()).containsExactly(new NodeCondition(Kind.DNS, "second", began));
+
+        assertThat(report(Map.of(Kind.CLOCK, "late")))
+                .containsExactly("condition-cleared dns", "condition clock: late");
+    }
+
+    @Test
+    void aRepeatedReportOrARestartedDaemonCausesNoWrite() {
+        report(Map.of(Kind.DNS, "down"));
+
+        assertThat(changes(new ConditionReport(Map.of(Kind.DNS, "down"), Set.of())))
+                .isEmpty();
+        assertThat(changes(new ConditionReport(Map.of(), Set.of(Kind.values()))))
+                .isEmpty();
+    }
+
+    @Test
+    void anOlderFormatStoresNoConditions() {
+        state = state.with(new Change.PutSettings(state.settings().withFormat(NodeCondition.FORMAT - 1)));
+
+        assertThat(changes(new ConditionReport(Map.of(Kind.DNS, "down"), Set.of())))
+                .isEmpty();
+    }
+
+    @Test
+    void aDaemonThatIsTooOldToEndConditionsLosesThem() {
+        report(Map.of(Kind.DISK_FULL, "full"));
+
+        assertThat(NODE.description().formats()).isLessThan(NodeCondition.FORMAT);
+        state = state.with(NodeReports.joined(state, NODE.id(), NODE.description(), "192.0.2.1", now));
+
+        assertThat(stored()).isEmpty();
+    }
+
+    @Test
+    void aLongMessageIsTruncated() {
+        report(Map.of(Kind.DNS, "x".repeat(100_000)));
+
+        assertThat(stored().getFirst().message()).hasSize(NodeCondition.MESSAGE_LENGTH);
+    }
+
+    private List<Change> changes(ConditionReport report) {
+        now = now.plusSeconds(60);
+        return NodeReports.checked(state, NODE.id(), report, now);
+    }
+
+    /** Returns the resulting events. */
+    private List<String> report(Map<Kind, String> problems) {
+        var before = state;
+        var changes = changes(new ConditionReport(problems, Set.of()));
+        state = state.with(changes);
+        return ClusterEvents.of(before, state, now, changes).stream()
+                .map(event -> event.action() + " " + event.message())
+                .toList();
+    }
+
+    private List<NodeCondition> stored() {
+        return state.nodes().get(NODE.id()).orElseThrow().conditions();
+    }
+}

@@ -1,0 +1,50 @@
+package io.stackctl.cluster;
+
+import java.time.Instant;
+import java.util.Locale;
+
+/**
+ * A lasting problem that a node's agent has found on its host. A healthy node has no conditions.
+ *
+ * @param message what is wrong and what to do about it, in one line
+ * @param since when the leader first stored a condition of this kind; a new message does not change it
+ */
+public record NodeCondition(Kind kind, String message, Instant since) {
+    /** The first log format that stores conditions. */
+    public static final int FORMAT = 8;
+
+    /** The maximum characters of a message. */
+    public static final int MESSAGE_LENGTH = 500;
+
+    /** What the agent checked. */
+    public enum Kind {
+        /** Firewall rules that containers need are missing. */
+        FIREWALL,
+        /** The kernel does not forward the containers' packets. */
+        FORWARDING,
+        /** A route of the host overlaps a network of the cluster. */
+        ROUTES,
+        /** Overlay traffic does not reach other nodes. */
+        OVERLAY,
+        /** No upstream DNS server responds. */
+        DNS,
+        /** The container engine does not respond. */
+        ENGINE,
+        /** Little space or few inodes are left. Stays set while the disk is full. */
+        DISK_LOW,
+        /** Almost no space or inodes are left. The node gets no new tasks. */
+        DISK_FULL,
+        /** The clock differs from the leader's. */
+        CLOCK;
+
+        /** The name that users see, such as {@code disk-low}. */
+        public String label() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+    }
+
+    /** The kind and the message, as users see them. */
+    public String text() {
+        return kind.label() + ": " + message;
+    }
+}
