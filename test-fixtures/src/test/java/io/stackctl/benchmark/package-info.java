@@ -1,6 +1,6 @@
 /**
- * Measurements of pure functions with JMH. {@code docs/benchmarks/run-scheduler} runs them and writes the results beside
- * {@code docs/benchmarks.md}.
+ * Benchmarks, which the scripts in {@code docs/benchmarks} run. A {@code *Benchmark} measures pure functions with JMH; the
+ * others measure real daemons and engines, with the fixtures of the end-to-end tests.
  */
 @NullMarked
 package io.stackctl.benchmark;

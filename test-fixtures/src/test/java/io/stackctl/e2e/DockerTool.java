@@ -10,9 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Runs the unmodified Docker CLI in the working directory {@code folder}. */
-record DockerTool(Path socket, Path folder) {
+public record DockerTool(Path socket, Path folder) {
     /** A finished command. {@code text} combines stdout and stderr. */
-    record Run(int code, String text) {}
+    public record Run(int code, String text) {}
 
     private List<String> command(String... arguments) {
         var command = new ArrayList<>(List.of(Commands.path("docker", "docker.io"), "--host", "unix://" + socket));
@@ -20,7 +20,7 @@ record DockerTool(Path socket, Path folder) {
         return command;
     }
 
-    Run run(String... arguments) {
+    public Run run(String... arguments) {
         return run(command(arguments));
     }
 
@@ -47,7 +47,7 @@ record DockerTool(Path socket, Path folder) {
     }
 
     /** Starts a long-running command that writes its output to the file. */
-    Process start(Path output, String... arguments) throws IOException {
+    public Process start(Path output, String... arguments) throws IOException {
         return new ProcessBuilder(command(arguments))
                 .directory(folder.toFile())
                 .redirectErrorStream(true)
@@ -56,7 +56,7 @@ record DockerTool(Path socket, Path folder) {
     }
 
     /** Returns the output of a command that must succeed. */
-    String good(String... arguments) {
+    public String good(String... arguments) {
         var run = run(arguments);
         assertThat(run.code())
                 .as(String.join(" ", arguments) + "\n" + run.text())

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** A client that follows the events of the Engine API, as {@code docker events} does. */
-final class EventFollower implements AutoCloseable {
+public final class EventFollower implements AutoCloseable {
     private final SocketChannel channel;
     private final List<String> lines = new CopyOnWriteArrayList<>();
 
@@ -25,7 +25,7 @@ final class EventFollower implements AutoCloseable {
     }
 
     /** Returns once the stream has started. */
-    static EventFollower of(Path socket) throws IOException {
+    public static EventFollower of(Path socket) throws IOException {
         var channel = SocketChannel.open(StandardProtocolFamily.UNIX);
         channel.connect(UnixDomainSocketAddress.of(socket));
         channel.write(
@@ -57,11 +57,11 @@ final class EventFollower implements AutoCloseable {
     }
 
     /** Whether any event contained the text. */
-    boolean heard(String word) {
+    public boolean heard(String word) {
         return lines.stream().anyMatch(line -> line.contains(word));
     }
 
-    List<String> lines() {
+    public List<String> lines() {
         return List.copyOf(lines);
     }
 

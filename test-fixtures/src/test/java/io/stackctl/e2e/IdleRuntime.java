@@ -33,7 +33,7 @@ import java.util.concurrent.CountDownLatch;
  * A no-op engine that responds immediately: every registry image exists, and containers run until they are stopped. Measurements
  * with it include only stackctl's own cost.
  */
-final class IdleRuntime implements ContainerRuntime {
+public final class IdleRuntime implements ContainerRuntime {
     private record Container(String name, String task, SortedMap<String, String> labels, Condition condition) {}
 
     /** By name, which also serves as the ID. */
@@ -64,7 +64,7 @@ final class IdleRuntime implements ContainerRuntime {
     }
 
     /** The definitions of the running containers. */
-    List<ContainerDefinition> running() {
+    public List<ContainerDefinition> running() {
         return definitions.values().stream()
                 .filter(definition -> inspect(definition.name())
                         .filter(state -> state.condition() == Condition.RUNNING)

@@ -21,11 +21,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
 /** One node's daemon and CLI, both from the built tree. All of its files are in one directory. */
-final class Installation implements AutoCloseable {
+public final class Installation implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final Path BIN = Path.of("..", "bin").toAbsolutePath().normalize();
 
-    private static final AtomicInteger COUNT = new AtomicInteger();
+    /** Starts elsewhere in each of the test processes that run at the same time. */
+    private static final AtomicInteger COUNT =
+            new AtomicInteger((int) (ProcessHandle.current().pid() % 100));
 
     private final Path folder;
     private final String engine;
@@ -46,24 +48,24 @@ final class Installation implements AutoCloseable {
     private List<String> options = List.of();
 
     /** Starts a daemon and initializes a single-manager cluster. */
-    static Installation founded(Path root, String engine) throws IOException {
+    public static Installation founded(Path root, String engine) throws IOException {
         return founded(root, engine, Map.of());
     }
 
     /** {@code environment} holds additional variables for the daemon. */
-    static Installation founded(Path root, String engine, Map<String, String> environment) throws IOException {
+    public static Installation founded(Path root, String engine, Map<String, String> environment) throws IOException {
         var machine = new Installation(Files.createTempDirectory(root, "machine"), engine, environment);
         Await.until("the cluster is initialized", LIMIT, machine::init);
         return machine;
     }
 
     /** Starts a daemon that is not part of a cluster. */
-    static Installation alone(Path root, String engine) throws IOException {
+    public static Installation alone(Path root, String engine) throws IOException {
         return alone(root, engine, Map.of());
     }
 
     /** {@code environment} holds additional variables for the daemon. */
-    static Installation alone(Path root, String engine, Map<String, String> environment) throws IOException {
+    public static Installation alone(Path root, String engine, Map<String, String> environment) throws IOException {
         var machine = new Installation(Files.createTempDirectory(root, "machine"), engine, environment);
         Await.until("the daemon listens", LIMIT, machine::listens);
         return machine;
@@ -93,7 +95,7 @@ final class Installation implements AutoCloseable {
     }
 
     /** Adds these options from the next start of the daemon on. */
-    void options(String... more) {
+    public void options(String... more) {
         options = List.of(more);
     }
 
@@ -103,18 +105,18 @@ final class Installation implements AutoCloseable {
     }
 
     /** Joins another node's cluster. */
-    Ended join(String token, String manager) {
+    public Ended join(String token, String manager) {
         return ask("swarm", "join", "--token", token, "--listen-addr", address, "--advertise-addr", address, manager);
     }
 
     /** Changes the node's address. All nodes share one host, so only the port changes. */
-    Ended move() {
+    public Ended move() {
         address = "127.0.0.1:" + FreePorts.next();
         return ask("swarm", "update", "--listen-addr", address, "--advertise-addr", address);
     }
 
     /** The advertised address, as HOST:PORT. */
-    String address() {
+    public String address() {
         return address;
     }
 
@@ -133,14 +135,14 @@ final class Installation implements AutoCloseable {
     }
 
     /** The result of a command. */
-    record Ended(int code, String output, String errors) {
-        String all() {
+    public record Ended(int code, String output, String errors) {
+        public String all() {
             return "exit code " + code + "\n" + output + errors;
         }
     }
 
     /** A running command. Its output goes to files, so it never blocks on a reader. */
-    record Running(Process process, Path output, Path errors) {
+    public record Running(Process process, Path output, Path errors) {
         long pid() {
             return process.pid();
         }
@@ -154,7 +156,7 @@ final class Installation implements AutoCloseable {
         }
     }
 
-    Path data() {
+    public Path data() {
         return folder.resolve("data");
     }
 
@@ -164,16 +166,16 @@ final class Installation implements AutoCloseable {
     }
 
     /** The daemon's address for the stackctl CLI. */
-    String host() {
+    public String host() {
         return "unix://" + folder.resolve("run/stackctl.sock");
     }
 
     /** The cluster's Docker API socket. */
-    Path dockerSocket() {
+    public Path dockerSocket() {
         return folder.resolve("run/docker.sock");
     }
 
-    Path daemonLog() {
+    public Path daemonLog() {
         return folder.resolve("stackd.log");
     }
 
@@ -221,17 +223,17 @@ final class Installation implements AutoCloseable {
         }
     }
 
-    boolean listens() {
+    public boolean listens() {
         return Files.exists(folder.resolve("run/stackctl.sock"))
                 && ask("version").code() == 0;
     }
 
-    void awaitDaemon() {
+    public void awaitDaemon() {
         Await.until("the daemon responds", LIMIT, () -> ask("info").code() == 0);
     }
 
     /** Kills the daemon without a shutdown, as the OOM killer does. */
-    void killDaemon() throws InterruptedException, IOException {
+    public void killDaemon() throws InterruptedException, IOException {
         if (shared) {
             throw new IllegalStateException("other tests use this daemon; kill one of your own");
         }
@@ -250,12 +252,12 @@ final class Installation implements AutoCloseable {
         }
     }
 
-    void restartDaemon() throws IOException {
+    public void restartDaemon() throws IOException {
         daemon = startDaemon();
     }
 
     /** {@code other} holds the daemon's additional environment variables from now on. */
-    void restartDaemon(Map<String, String> other) throws IOException {
+    public void restartDaemon(Map<String, String> other) throws IOException {
         environment = Map.copyOf(other);
         restartDaemon();
     }
@@ -272,7 +274,7 @@ final class Installation implements AutoCloseable {
                 engine)));
     }
 
-    long pid() {
+    public long pid() {
         return daemon.pid();
     }
 
@@ -281,22 +283,22 @@ final class Installation implements AutoCloseable {
     }
 
     /** Runs the CLI in a separate process, as users do. */
-    Ended run(String... arguments) {
+    public Ended run(String... arguments) {
         return run(new byte[0], arguments);
     }
 
     /** Runs the CLI in this process, which leaves much more CPU for the daemons under test. */
-    Ended ask(String... arguments) {
+    public Ended ask(String... arguments) {
         return ask(new byte[0], arguments);
     }
 
-    Ended ask(byte[] input, String... arguments) {
+    public Ended ask(byte[] input, String... arguments) {
         var run = CliRun.of(folder.resolve("run/stackctl.sock"), new String(input, StandardCharsets.UTF_8), arguments);
         return new Ended(run.code(), run.out(), run.err());
     }
 
     /** {@code variables} holds additional environment variables for the CLI. */
-    Ended runWith(Map<String, String> variables, String... arguments) {
+    public Ended runWith(Map<String, String> variables, String... arguments) {
         try {
             var tool = tool(arguments);
             tool.environment().putAll(variables);
@@ -306,7 +308,7 @@ final class Installation implements AutoCloseable {
         }
     }
 
-    Ended run(byte[] input, String... arguments) {
+    public Ended run(byte[] input, String... arguments) {
         try {
             var running = start(arguments);
             try (var in = running.process().getOutputStream()) {
@@ -319,17 +321,17 @@ final class Installation implements AutoCloseable {
     }
 
     /** Starts the CLI. */
-    Running start(String... arguments) throws IOException {
+    public Running start(String... arguments) throws IOException {
         return begun(tool(arguments));
     }
 
     /** The full command line. */
-    List<String> command(String... arguments) {
+    public List<String> command(String... arguments) {
         return tool(arguments).command();
     }
 
     /** Runs a shell command in this installation's directory, where {@code stackctl} connects to this daemon. */
-    Ended shell(String command) throws IOException {
+    public Ended shell(String command) throws IOException {
         var shell = new ProcessBuilder("sh", "-c", command).directory(folder.toFile());
         shell.environment().put("PATH", BIN + ":" + System.getenv("PATH"));
         shell.environment().put("STACKCTL_HOST", host());
@@ -363,7 +365,7 @@ final class Installation implements AutoCloseable {
         return new Running(process, output, errors);
     }
 
-    Ended end(Running running) throws IOException {
+    public Ended end(Running running) throws IOException {
         var process = running.process();
         try {
             if (!process.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS)) {
@@ -394,7 +396,7 @@ final class Installation implements AutoCloseable {
         }
     }
 
-    Path write(String name, String text) throws IOException {
+    public Path write(String name, String text) throws IOException {
         return Files.write(folder.resolve(name), text.getBytes(StandardCharsets.UTF_8));
     }
 

@@ -21,32 +21,32 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** A cluster on the hosts of a lab: the first few are managers, the others workers. */
-final class LabCluster implements AutoCloseable {
+public final class LabCluster implements AutoCloseable {
     /** Long enough for five engines and daemons on a two-core host. */
-    static final Duration LIMIT = Duration.ofMinutes(2);
+    public static final Duration LIMIT = Duration.ofMinutes(2);
 
     private final Lab lab;
     private final List<Member> members;
     private final int managers;
 
     /** One line of {@code node ls}. */
-    record NodeLine(String id, String name, String status, String availability, String managerStatus) {
-        boolean ready() {
+    public record NodeLine(String id, String name, String status, String availability, String managerStatus) {
+        public boolean ready() {
             return status.equals("Ready");
         }
 
-        boolean leads() {
+        public boolean leads() {
             return managerStatus.equals("Leader");
         }
     }
 
     /** One line of {@code ps}. */
-    record TaskLine(String id, String name, String node, String desired, String current, String error) {
-        boolean wanted() {
+    public record TaskLine(String id, String name, String node, String desired, String current, String error) {
+        public boolean wanted() {
             return desired.equals("Running");
         }
 
-        boolean running() {
+        public boolean running() {
             return wanted() && current.startsWith("Running");
         }
     }
@@ -61,16 +61,16 @@ final class LabCluster implements AutoCloseable {
      * Creates a cluster with managers on hosts 1 to {@code managers} and workers on the rest, and waits until all are
      * ready.
      */
-    static LabCluster found(int managers, int workers) {
+    public static LabCluster found(int managers, int workers) {
         return found(Lab.start(managers + workers), managers);
     }
 
-    static LabCluster found(Lab lab, int managers) {
+    public static LabCluster found(Lab lab, int managers) {
         return found(new LabCluster(lab, managers));
     }
 
     /** Creates a cluster that runs the earlier version built in {@code tree}. */
-    static LabCluster found(Lab lab, int managers, Path tree) {
+    public static LabCluster found(Lab lab, int managers, Path tree) {
         var cluster = new LabCluster(lab, managers);
         cluster.members.forEach(member -> member.install(tree));
         return found(cluster);
@@ -94,7 +94,7 @@ final class LabCluster implements AutoCloseable {
     }
 
     /** A manager advertises its address; a worker lets the managers detect it. */
-    void join(Member manager, Member newcomer) {
+    public void join(Member manager, Member newcomer) {
         boolean manages = newcomer.host().number() <= managers;
         var role = manages ? "manager" : "worker";
         var token = manager.good("swarm", "join-token", "-q", role).strip();
@@ -107,29 +107,29 @@ final class LabCluster implements AutoCloseable {
                 .contains("This node joined a swarm as a " + role + ".");
     }
 
-    Lab lab() {
+    public Lab lab() {
         return lab;
     }
 
     /** Returns the member with that host number, starting at 1. */
-    Member member(int number) {
+    public Member member(int number) {
         return members.get(number - 1);
     }
 
-    List<Member> members() {
+    public List<Member> members() {
         return members;
     }
 
-    List<Member> managers() {
+    public List<Member> managers() {
         return members.subList(0, managers);
     }
 
-    List<Member> workers() {
+    public List<Member> workers() {
         return members.subList(managers, members.size());
     }
 
     /** The leader, according to the reachable managers. */
-    Member leader() {
+    public Member leader() {
         return Await.value(
                 "a leader is elected",
                 LIMIT,
@@ -143,12 +143,12 @@ final class LabCluster implements AutoCloseable {
     }
 
     /** All managers except the given one. */
-    List<Member> managersBut(Member member) {
+    public List<Member> managersBut(Member member) {
         return managers().stream().filter(other -> other != member).toList();
     }
 
     /** The {@code node ls} output of one member, by host name; empty if it does not respond. */
-    Map<String, NodeLine> nodes(Member asked) {
+    public Map<String, NodeLine> nodes(Member asked) {
         var lines = new TreeMap<String, NodeLine>();
         if (!asked.daemonRuns()) {
             return lines;
@@ -166,7 +166,7 @@ final class LabCluster implements AutoCloseable {
     }
 
     /** One member's {@code node ls} line for another; fails if it does not respond. */
-    NodeLine node(Member asked, Member member) {
+    public NodeLine node(Member asked, Member member) {
         return nodes(asked).values().stream()
                 .filter(line -> line.name().equals(member.name()))
                 .findFirst()
@@ -174,7 +174,7 @@ final class LabCluster implements AutoCloseable {
     }
 
     /** The {@code ps} output of one member for a stack; empty if it does not respond. */
-    List<TaskLine> tasks(Member asked, String stack) {
+    public List<TaskLine> tasks(Member asked, String stack) {
         var run = asked.run(
                 "ps",
                 "--no-trunc",
@@ -205,7 +205,7 @@ final class LabCluster implements AutoCloseable {
     }
 
     /** The tasks with running containers, by host, according to the engines. */
-    Map<String, Set<String>> containers() {
+    public Map<String, Set<String>> containers() {
         var byHost = new TreeMap<String, Set<String>>();
         members.stream()
                 .filter(member -> member.host().isOn())
@@ -231,18 +231,18 @@ final class LabCluster implements AutoCloseable {
     }
 
     /** Deploys and waits until the stack has settled. */
-    CliRun deploy(Member asked, String stack, String compose) {
+    public CliRun deploy(Member asked, String stack, String compose) {
         var file = asked.write(stack + ".yml", compose);
         return asked.run("deploy", "--timeout", "5m", "-c", file.toString(), stack);
     }
 
-    void deployed(Member asked, String stack, String compose) {
+    public void deployed(Member asked, String stack, String compose) {
         var run = deploy(asked, stack, compose);
         assertThat(run.code()).as(run.all()).isZero();
     }
 
     /** Waits until the stack has exactly that many desired tasks and all of them run. */
-    void awaitRunning(Member asked, String stack, int count) {
+    public void awaitRunning(Member asked, String stack, int count) {
         Await.until(count + " tasks of " + stack + " run", LIMIT, () -> {
             var wanted = tasks(asked, stack).stream().filter(TaskLine::wanted).toList();
             return wanted.size() == count && wanted.stream().allMatch(TaskLine::running);
@@ -250,7 +250,7 @@ final class LabCluster implements AutoCloseable {
     }
 
     /** Waits until every node is ready and all managers are voters. */
-    void awaitWhole() {
+    public void awaitWhole() {
         var leader = leader();
         Await.until("all nodes are ready: " + nodes(leader), LIMIT, () -> {
             var nodes = nodes(leader());
@@ -266,7 +266,7 @@ final class LabCluster implements AutoCloseable {
     }
 
     /** Repairs whatever a test broke and removes all stacks. */
-    void restore() {
+    public void restore() {
         lab.fabric().heal();
         for (var member : members) {
             if (!member.host().isOn()) {

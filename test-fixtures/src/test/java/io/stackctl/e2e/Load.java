@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** A running {@link LoadProgram} client, controlled and observed through its directory. */
-record Load(Path folder) {
+public record Load(Path folder) {
     private static final Duration LIMIT = Duration.ofMinutes(1);
 
     /** The default number of threads per request kind. */
@@ -30,15 +30,15 @@ record Load(Path folder) {
      * @param failures the time, request kind and reason of each failure
      * @param slow the requests that succeeded after a delay
      */
-    record Counts(long good, long failed, List<String> failures, List<String> slow) {
+    public record Counts(long good, long failed, List<String> failures, List<String> slow) {
         static final Counts NONE = new Counts(0, 0, List.of(), List.of());
 
-        Counts {
+        public Counts {
             failures = List.copyOf(failures);
             slow = List.copyOf(slow);
         }
 
-        Counts plus(Counts other) {
+        public Counts plus(Counts other) {
             return new Counts(
                     good + other.good, failed + other.failed, both(failures, other.failures), both(slow, other.slow));
         }
@@ -49,7 +49,7 @@ record Load(Path folder) {
     }
 
     /** Starts a client on this host. */
-    static Load at(Path root, int port) throws IOException {
+    public static Load at(Path root, int port) throws IOException {
         var load = in(root);
         var process = new ProcessBuilder(
                         command(LoadProgram.path().toString(), "127.0.0.1", port, load.folder.toString(), STREAMS))
@@ -61,7 +61,7 @@ record Load(Path folder) {
     }
 
     /** Starts a client in a lab, outside its hosts. */
-    static Load outside(Fabric fabric, Path root, String host, int port, List<String> kinds) throws IOException {
+    public static Load outside(Fabric fabric, Path root, String host, int port, List<String> kinds) throws IOException {
         var load = in(root);
         var program = LoadProgram.path().toString();
         fabric.startOutside("exec " + String.join(" ", command(program, host, port, load.folder.toString(), kinds)));
@@ -69,16 +69,16 @@ record Load(Path folder) {
     }
 
     /** Prepares a client that the caller starts with {@link #command} and {@link #mounts}. */
-    static Load in(Path root) throws IOException {
+    public static Load in(Path root) throws IOException {
         return new Load(Files.createTempDirectory(root, "load"));
     }
 
     /** The client's command, which works in any image. */
-    static List<String> command(String host, int port) {
+    public static List<String> command(String host, int port) {
         return command(host, port, STREAMS);
     }
 
-    static List<String> command(String host, int port, List<String> kinds) {
+    public static List<String> command(String host, int port, List<String> kinds) {
         return command(LoadProgram.INSIDE, host, port, "/counts", kinds);
     }
 
@@ -89,23 +89,23 @@ record Load(Path folder) {
     }
 
     /** The mounts, each as source:target. */
-    List<String> mounts() {
+    public List<String> mounts() {
         return List.of(LoadProgram.mount(), folder + ":/counts");
     }
 
     /** Starts sending requests and waits for the first response. All servers must be up. */
-    void begin() throws IOException {
+    public void begin() throws IOException {
         begin(THREADS);
     }
 
     /** {@code threads} is the number of threads per request kind. */
-    void begin(int threads) throws IOException {
+    public void begin(int threads) throws IOException {
         Files.move(Files.writeString(folder.resolve("threads"), Integer.toString(threads)), folder.resolve("begin"));
         Await.until("the load in " + folder + " gets responses", LIMIT, () -> counts().good() > 0);
     }
 
     /** Closes all connections and sends no requests until {@link #resume}. */
-    void pause() throws IOException {
+    public void pause() throws IOException {
         Files.writeString(folder.resolve("pause"), "");
         Await.until("the load in " + folder + " is paused", LIMIT, () -> says("resting=1"));
     }
@@ -124,18 +124,18 @@ record Load(Path folder) {
         return lines().contains(line);
     }
 
-    void stop() throws IOException {
+    public void stop() throws IOException {
         Files.writeString(folder.resolve("stop"), "");
     }
 
     /** Stops the client and returns its totals. */
-    Counts end() throws IOException {
+    public Counts end() throws IOException {
         stop();
         Await.until("the load in " + folder + " has stopped", LIMIT, () -> Files.exists(folder.resolve("ended")));
         return counts();
     }
 
-    Counts counts() {
+    public Counts counts() {
         var lines = lines();
         return new Counts(sum(lines, ".good="), sum(lines, ".failed="), told(lines, "FAILED "), told(lines, "slow "));
     }

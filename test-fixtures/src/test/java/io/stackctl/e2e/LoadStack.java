@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
  * A stack that is updated, rolled back and scaled under load, from outside through its published port and from one of
  * its containers by service name.
  */
-final class LoadStack {
+public final class LoadStack {
     private static final Duration LIMIT = Duration.ofMinutes(1);
 
     private final Installation machine;
@@ -27,14 +27,14 @@ final class LoadStack {
      *
      * @param images images that respond identically; updates alternate between them
      */
-    record Shape(int port, int replicas, int parallelism, List<String> images) {
-        Shape {
+    public record Shape(int port, int replicas, int parallelism, List<String> images) {
+        public Shape {
             images = List.copyOf(images);
         }
     }
 
     /** The update order. Rollbacks use the opposite order. */
-    enum Order {
+    public enum Order {
         STOP_FIRST("stop-first"),
         START_FIRST("start-first");
 
@@ -55,7 +55,7 @@ final class LoadStack {
     }
 
     /** Deploys the stack and starts the load. */
-    LoadStack(Installation machine, Path root, String name, Shape shape) throws IOException {
+    public LoadStack(Installation machine, Path root, String name, Shape shape) throws IOException {
         this.machine = machine;
         this.name = name;
         this.shape = shape;
@@ -66,16 +66,16 @@ final class LoadStack {
         inside.begin();
     }
 
-    void update(Order order) throws IOException {
+    public void update(Order order) throws IOException {
         image++;
         deploy(order);
     }
 
-    void rollback() {
+    public void rollback() {
         require(machine.run("rollback", name));
     }
 
-    void scale(int to) {
+    public void scale(int to) {
         var service = name + "_web";
         require(machine.run("service", "scale", service + "=" + to));
         Await.until(
@@ -91,7 +91,7 @@ final class LoadStack {
     }
 
     /** Removes the stack and returns the totals of both clients. */
-    Load.Counts end() throws IOException {
+    public Load.Counts end() throws IOException {
         var counts = outside.end().plus(inside.end());
         require(machine.run("rm", name));
         return counts;

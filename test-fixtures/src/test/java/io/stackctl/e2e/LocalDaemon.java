@@ -30,8 +30,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
 /** A complete daemon in this process with a no-op engine. It stops and restarts quickly. */
-final class LocalDaemon implements AutoCloseable {
-    static final Duration LIMIT = Duration.ofSeconds(60);
+public final class LocalDaemon implements AutoCloseable {
+    public static final Duration LIMIT = Duration.ofSeconds(60);
 
     private final Path folder;
     private final Optional<DockerApiAddress> tools;
@@ -42,7 +42,7 @@ final class LocalDaemon implements AutoCloseable {
     private final Map<Activity, Long> bugs = new EnumMap<>(Activity.class);
     private Optional<NodeDaemon> daemon = Optional.empty();
 
-    LocalDaemon(Path root, String name) {
+    public LocalDaemon(Path root, String name) {
         this(root, name, Optional.empty());
     }
 
@@ -58,7 +58,7 @@ final class LocalDaemon implements AutoCloseable {
         return new LocalDaemon(root, name, Optional.of(new DockerApiAddress(listen, List.of("manager.example"))));
     }
 
-    void start() {
+    public void start() {
         Assumptions.assumeTrue(
                 "root".equals(System.getProperty("user.name")), "requires root to mount the daemon's tmpfs");
         var config = new NodeConfig(
@@ -78,7 +78,7 @@ final class LocalDaemon implements AutoCloseable {
         }
     }
 
-    void stop() {
+    public void stop() {
         countBugs();
         daemon.ifPresent(NodeDaemon::close);
         daemon = Optional.empty();
@@ -89,16 +89,16 @@ final class LocalDaemon implements AutoCloseable {
                 .ifPresent(counts -> counts.forEach((activity, count) -> bugs.merge(activity, count, Long::sum)));
     }
 
-    IdleRuntime engine() {
+    public IdleRuntime engine() {
         return engine;
     }
 
     /** The daemon's local socket address. */
-    String host() {
+    public String host() {
         return "unix://" + socket();
     }
 
-    String address() {
+    public String address() {
         return address;
     }
 
@@ -113,7 +113,7 @@ final class LocalDaemon implements AutoCloseable {
         return address;
     }
 
-    Path data() {
+    public Path data() {
         return folder.resolve("data");
     }
 
@@ -121,12 +121,12 @@ final class LocalDaemon implements AutoCloseable {
         return folder.resolve("run").resolve("stackctl.sock");
     }
 
-    CliRun ask(String... arguments) {
+    public CliRun ask(String... arguments) {
         return CliRun.of(socket(), "", arguments);
     }
 
     /** Starts a command asynchronously. {@code err} receives its stderr as it is written. */
-    CompletableFuture<CliRun> begin(ByteArrayOutputStream err, String... arguments) {
+    public CompletableFuture<CliRun> begin(ByteArrayOutputStream err, String... arguments) {
         return CliRun.begun(socket(), err, arguments);
     }
 
@@ -135,7 +135,7 @@ final class LocalDaemon implements AutoCloseable {
     }
 
     /** Returns the output of a command that must succeed. */
-    String good(String... arguments) {
+    public String good(String... arguments) {
         var run = ask(arguments);
         assertThat(run.code())
                 .as(String.join(" ", arguments) + "\n" + run.all())
@@ -143,13 +143,13 @@ final class LocalDaemon implements AutoCloseable {
         return run.out().strip();
     }
 
-    void init(String... more) {
+    public void init(String... more) {
         var all = Stream.concat(
                 Stream.of("swarm", "init", "--listen-addr", address, "--advertise-addr", address), Stream.of(more));
         good(all.toArray(String[]::new));
     }
 
-    void join(LocalDaemon manager, String role) {
+    public void join(LocalDaemon manager, String role) {
         var token = manager.good("swarm", "join-token", "-q", role);
         good(
                 "swarm",
@@ -163,7 +163,7 @@ final class LocalDaemon implements AutoCloseable {
                 manager.address());
     }
 
-    String id() {
+    public String id() {
         return good("info", "-f", "{{.Swarm.NodeID}}");
     }
 

@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** A lab host that runs the daemon of the built tree. */
-final class Member {
+public final class Member {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final Path STACKD =
             Path.of("..", "bin", "stackd").toAbsolutePath().normalize();
@@ -41,29 +41,29 @@ final class Member {
         this.socket = host.folder().resolve("run/stackctl.sock");
     }
 
-    Host host() {
+    public Host host() {
         return host;
     }
 
-    String name() {
+    public String name() {
         return host.name();
     }
 
     /** The advertised address. */
-    String address() {
+    public String address() {
         return host.address() + ":2377";
     }
 
     /** The daemon's socket for the CLI. */
-    Path socket() {
+    public Path socket() {
         return socket;
     }
 
-    Path log() {
+    public Path log() {
         return host.folder().resolve("stackd.log");
     }
 
-    HostProcess daemon() {
+    public HostProcess daemon() {
         return daemon.orElseThrow();
     }
 
@@ -71,7 +71,7 @@ final class Member {
         return daemon.map(HostProcess::alive).orElse(false);
     }
 
-    void startDaemon() {
+    public void startDaemon() {
         try {
             // A killed daemon's socket would look like a listening daemon.
             Files.deleteIfExists(socket);
@@ -91,7 +91,7 @@ final class Member {
     }
 
     /** Restarts the daemon with additional command-line options. */
-    void restartDaemonWith(String... more) {
+    public void restartDaemonWith(String... more) {
         options = List.of(more);
         daemon().stop();
         startDaemon();
@@ -117,7 +117,7 @@ final class Member {
         upgrade(Map.of());
     }
 
-    void restartDaemon() {
+    public void restartDaemon() {
         daemon().kill();
         startDaemon();
     }
@@ -137,31 +137,31 @@ final class Member {
         host.engine().client().pruneCmd(PruneType.NETWORKS).exec();
     }
 
-    void awaitDaemon() {
+    public void awaitDaemon() {
         Await.until("the daemon of " + name() + " responds", LIMIT, this::listens);
     }
 
-    boolean listens() {
+    public boolean listens() {
         return Files.exists(socket) && run("version").code() == 0;
     }
 
     /** Boots the host and starts its engine and daemon. */
-    void powerOn() {
+    public void powerOn() {
         host.powerOn();
         host.engine().start();
         startDaemon();
     }
 
-    CliRun run(String... arguments) {
+    public CliRun run(String... arguments) {
         return CliRun.of(socket, "", arguments);
     }
 
-    CliRun runWith(String input, String... arguments) {
+    public CliRun runWith(String input, String... arguments) {
         return CliRun.of(socket, input, arguments);
     }
 
     /** Starts a long-running CLI command in a separate process that writes its output to the file. */
-    Process follow(Path output, String... arguments) {
+    public Process follow(Path output, String... arguments) {
         var command = new ArrayList<>(List.of(STACKCTL.toString(), "--host", "unix://" + socket));
         command.addAll(List.of(arguments));
         try {
@@ -175,7 +175,7 @@ final class Member {
     }
 
     /** Returns the output of a command that must succeed. */
-    String good(String... arguments) {
+    public String good(String... arguments) {
         var run = run(arguments);
         assertThat(run.code())
                 .as("%s: %s\n%s", name(), String.join(" ", arguments), run.all())
@@ -183,7 +183,7 @@ final class Member {
         return run.out();
     }
 
-    Path write(String file, String text) {
+    public Path write(String file, String text) {
         try {
             return Files.writeString(host.folder().resolve(file), text);
         } catch (IOException e) {

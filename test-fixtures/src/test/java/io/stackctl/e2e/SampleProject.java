@@ -20,7 +20,7 @@ import java.util.Optional;
  * Three nodes, and a fourth host with {@code samples/project} and its own engine. The project is on a tmpfs that only that host has,
  * and its CLI connects over TCP.
  */
-final class SampleProject implements AutoCloseable {
+public final class SampleProject implements AutoCloseable {
     static final String DIRECTORY = "/run/project";
 
     private static final Path SAMPLE =
@@ -64,7 +64,7 @@ final class SampleProject implements AutoCloseable {
     private final Path certificate = client.folder().resolve("client.pem");
     private int commands;
 
-    static SampleProject start() {
+    public static SampleProject start() {
         var sample = new SampleProject();
         try {
             sample.loadImages();
@@ -118,24 +118,24 @@ final class SampleProject implements AutoCloseable {
         client.run("cp -a '%s' %s; rm -rf %2$s/data".formatted(SAMPLE, directory));
     }
 
-    LabCluster cluster() {
+    public LabCluster cluster() {
         return cluster;
     }
 
-    List<Member> nodes() {
+    public List<Member> nodes() {
         return cluster.members().subList(0, NODES);
     }
 
-    Member manager() {
+    public Member manager() {
         return cluster.member(1);
     }
 
-    Host client() {
+    public Host client() {
         return client;
     }
 
     /** Runs shell commands in the project directory, and returns their output. They must succeed. */
-    String run(String script) {
+    public String run(String script) {
         var log = client.folder().resolve("command-" + ++commands + ".log");
         var environment = Map.of(
                 "DOCKER_HOST", client.engine().address(),
@@ -166,17 +166,17 @@ final class SampleProject implements AutoCloseable {
         }
     }
 
-    String stackctl(String arguments) {
+    public String stackctl(String arguments) {
         return run(Member.STACKCTL + " " + arguments);
     }
 
     /** The nodes already have the public images, and there is no registry to ask for their digests. */
-    String deploy() {
+    public String deploy() {
         return stackctl("deploy --project --resolve-image never --timeout 4m notes");
     }
 
     /** Waits until the page at the host's published port contains the text, and returns the page. */
-    String awaitPage(Host host, String text) {
+    public String awaitPage(Host host, String text) {
         return Await.value(
                 "the page shows " + text,
                 LIMIT,

@@ -11,21 +11,21 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** Swarm mode on the same engine, driven by the Docker CLI, as the baseline for comparisons. */
-final class SwarmBaseline implements AutoCloseable {
+public final class SwarmBaseline implements AutoCloseable {
     /** The limit per command. A rolling update of ten replicas takes half a minute. */
     private static final Duration LIMIT = Duration.ofMinutes(2);
 
     private final TestEngine engine;
     private final Path output;
 
-    SwarmBaseline(TestEngine engine) throws IOException {
+    public SwarmBaseline(TestEngine engine) throws IOException {
         this.engine = engine;
         this.output = Files.createTempFile("peer", "");
         docker("swarm", "init", "--advertise-addr", "127.0.0.1");
     }
 
     /** Returns the output of a command that must succeed. */
-    String docker(String... arguments) throws IOException {
+    public String docker(String... arguments) throws IOException {
         var command = new ArrayList<>(List.of("docker", "-H", engine.host()));
         command.addAll(List.of(arguments));
         var process = new ProcessBuilder(command)
@@ -50,7 +50,7 @@ final class SwarmBaseline implements AutoCloseable {
     }
 
     /** Waits until the containers of removed services are gone. */
-    void awaitNothing() {
+    public void awaitNothing() {
         Await.until(
                 "the swarm's containers are gone",
                 LIMIT,
@@ -62,7 +62,7 @@ final class SwarmBaseline implements AutoCloseable {
     }
 
     /** Waits until a removed network is gone, so that its name is free again. */
-    void awaitNoNetwork(String name) {
+    public void awaitNoNetwork(String name) {
         Await.until(
                 "network " + name + " is gone",
                 LIMIT,

@@ -1,7 +1,8 @@
-package io.stackctl.e2e;
+package io.stackctl.benchmark;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stackctl.e2e.LocalDaemon;
 import io.stackctl.fixtures.Await;
 import java.io.IOException;
 import java.nio.file.Files;

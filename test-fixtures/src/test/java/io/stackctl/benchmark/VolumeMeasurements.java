@@ -1,5 +1,7 @@
-package io.stackctl.e2e;
+package io.stackctl.benchmark;
 
+import io.stackctl.e2e.LabCluster;
+import io.stackctl.e2e.Member;
 import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.Commands;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package io.stackctl.e2e;
+package io.stackctl.benchmark;
 
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.Revision;

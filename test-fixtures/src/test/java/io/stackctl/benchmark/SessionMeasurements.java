@@ -1,4 +1,4 @@
-package io.stackctl.e2e;
+package io.stackctl.benchmark;
 
 import io.grpc.ManagedChannel;
 import io.grpc.inprocess.InProcessChannelBuilder;

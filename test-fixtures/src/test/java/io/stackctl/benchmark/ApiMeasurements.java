@@ -1,5 +1,9 @@
-package io.stackctl.e2e;
+package io.stackctl.benchmark;
 
+import io.stackctl.e2e.DockerTool;
+import io.stackctl.e2e.EventFollower;
+import io.stackctl.e2e.Installation;
+import io.stackctl.e2e.SwarmBaseline;
 import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.engine.EngineOptions;
 import io.stackctl.fixtures.engine.TestEngine;

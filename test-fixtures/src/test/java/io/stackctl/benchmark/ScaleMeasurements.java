@@ -1,5 +1,6 @@
-package io.stackctl.e2e;
+package io.stackctl.benchmark;
 
+import io.stackctl.e2e.Installation;
 import io.stackctl.fixtures.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;

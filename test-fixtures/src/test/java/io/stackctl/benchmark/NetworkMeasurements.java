@@ -1,5 +1,6 @@
-package io.stackctl.e2e;
+package io.stackctl.benchmark;
 
+import io.stackctl.e2e.LabCluster;
 import java.nio.file.Path;
 import java.util.List;
 

@@ -1,4 +1,4 @@
-package io.stackctl.e2e;
+package io.stackctl.benchmark;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,5 +1,6 @@
-package io.stackctl.e2e;
+package io.stackctl.benchmark;
 
+import io.stackctl.e2e.IdleRuntime;
 import io.stackctl.fixtures.Await;
 import io.stackctl.node.NodeDaemon;
 import io.stackctl.node.member.NodeConfig;

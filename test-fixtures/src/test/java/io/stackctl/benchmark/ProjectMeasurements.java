@@ -1,5 +1,6 @@
-package io.stackctl.e2e;
+package io.stackctl.benchmark;
 
+import io.stackctl.e2e.SampleProject;
 import io.stackctl.fixtures.Commands;
 import java.io.IOException;
 import java.nio.file.Path;

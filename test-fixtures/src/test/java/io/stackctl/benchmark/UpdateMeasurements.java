@@ -1,5 +1,8 @@
-package io.stackctl.e2e;
+package io.stackctl.benchmark;
 
+import io.stackctl.e2e.Installation;
+import io.stackctl.e2e.Load;
+import io.stackctl.e2e.LoadStack;
 import io.stackctl.fixtures.engine.EngineOptions;
 import io.stackctl.fixtures.engine.TestEngine;
 import io.stackctl.fixtures.engine.TestImages;

@@ -1,5 +1,7 @@
-package io.stackctl.e2e;
+package io.stackctl.benchmark;
 
+import io.stackctl.e2e.LabCluster;
+import io.stackctl.e2e.Member;
 import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.engine.TestImages;
 import java.nio.file.Path;
@@ -154,7 +156,13 @@ final class ClusterMeasurements {
         cluster.member(5).restartDaemonWith();
         cluster.awaitWhole();
         memory("idle");
-        cluster.deployed(cluster.leader(), "demo", ClusterTest.FIVE.replace("replicas: 5", "replicas: " + TASKS));
+        cluster.deployed(cluster.leader(), "demo", """
+                services:
+                  web:
+                    image: %s
+                    deploy: {replicas: %d, update_config: {monitor: 1s}}
+                    stop_grace_period: 1s
+                """.formatted(TestImages.IDLE, TASKS));
         memory(TASKS + " tasks");
     }
 

@@ -1,4 +1,4 @@
-package io.stackctl.e2e;
+package io.stackctl.benchmark;
 
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.HostAddress;

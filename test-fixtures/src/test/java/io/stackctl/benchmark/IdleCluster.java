@@ -1,4 +1,4 @@
-package io.stackctl.e2e;
+package io.stackctl.benchmark;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

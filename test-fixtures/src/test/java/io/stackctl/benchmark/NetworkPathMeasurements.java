@@ -1,6 +1,8 @@
-package io.stackctl.e2e;
+package io.stackctl.benchmark;
 
 import com.github.dockerjava.api.model.Container;
+import io.stackctl.e2e.LabCluster;
+import io.stackctl.e2e.Load;
 import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.Commands;
 import io.stackctl.fixtures.engine.TestImages;

@@ -1,7 +1,9 @@
-package io.stackctl.e2e;
+package io.stackctl.benchmark;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stackctl.e2e.DockerTool;
+import io.stackctl.e2e.Installation;
 import io.stackctl.fixtures.engine.TestEngine;
 import io.stackctl.fixtures.engine.TestImages;
 import io.stackctl.node.store.DurableFiles;
