@@ -50,7 +50,7 @@ class ClusterFaultsTest {
      */
     private void assertStays(Member asked, Member node, String status) {
         var end = System.nanoTime() + LONGER_THAN_DOWN_TIME.toNanos();
-        Await.until("the observation period is over", LIMIT, () -> {
+        Await.closely("the observation period is over", LIMIT, () -> {
             assertThat(cluster.nodes(asked).values())
                     .filteredOn(line -> line.name().equals(node.name()))
                     .allSatisfy(line -> assertThat(line.status()).isEqualTo(status));
@@ -341,7 +341,7 @@ class ClusterFaultsTest {
                 .getFirst();
 
         cluster.lab().fabric().cut(cluster.member(5).host());
-        Await.until("the task runs on another node", LIMIT, () -> {
+        Await.closely("the task runs on another node", LIMIT, () -> {
             boolean ended = !cluster.member(5).tasksRunning().contains(first);
             boolean elsewhere = !cluster.runningByHost(leader, "single")
                     .getOrDefault("host4", List.of())

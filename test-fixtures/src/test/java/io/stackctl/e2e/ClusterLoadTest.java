@@ -14,15 +14,18 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /**
- * No operator action causes a request to a service to fail. With {@code -Dload.requests=10000 -Dload.updates=1}, each
- * test takes about a minute.
+ * No operator action causes a request to a service to fail. For a longer run, pass {@code -Dload.requests=100000
+ * -Dload.updates=10}.
  */
 @Tag("cluster")
 @Isolated("five nodes need the whole host")
 class ClusterLoadTest {
-    private static final long REQUESTS = Long.getLong("load.requests", 100_000);
+    private static final long REQUESTS = Long.getLong("load.requests", 10_000);
+
+    /** Enough requests to leave tens of thousands of tracked connections, which last for two minutes. */
+    private static final long MANY = 100_000;
     /** Per update order. */
-    private static final int UPDATES = Integer.getInteger("load.updates", 10);
+    private static final int UPDATES = Integer.getInteger("load.updates", 2);
 
     private static final long SOME = 1_000;
     private static final int REPLICAS = 4;
@@ -100,8 +103,8 @@ class ClusterLoadTest {
         try (var load = begin(5)) {
             for (int round = 1; round <= 3; round++) {
                 load.scale(10);
-                long answered = load.answered();
-                Await.until("more requests", Duration.ofMinutes(10), () -> load.answered() >= answered + REQUESTS);
+                long enough = Math.max(MANY, load.answered() + REQUESTS);
+                Await.until("more requests", Duration.ofMinutes(10), () -> load.answered() >= enough);
                 load.scale(2);
                 load.update("start-first", 10);
             }

@@ -3,7 +3,6 @@ package io.stackctl.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.fixtures.Await;
-import io.stackctl.node.store.LogFormat;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -20,9 +19,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("cluster")
 class ClusterMaintenanceTest {
     private static final String PASSPHRASE = "correct horse battery staple\n";
-    private static final Map<String, String> NEWER_BUILD =
-            Map.of("STACKD_JAVA_OPTIONS", "-Dstackctl.log-format=" + (LogFormat.HIGHEST + 1));
-    private static final String RAISED = "all managers support a newer log format";
 
     @RegisterExtension
     private static final SharedLab LAB = new SharedLab();
@@ -207,8 +203,8 @@ class ClusterMaintenanceTest {
                 .toList();
         for (var member : order) {
             assertThat(cluster.managers())
-                    .noneMatch(manager -> text(manager, "stackd.log").contains(RAISED));
-            member.upgrade(NEWER_BUILD);
+                    .noneMatch(manager -> text(manager, "stackd.log").contains(NewerBuild.RAISED));
+            member.upgrade(NewerBuild.ENVIRONMENT);
             cluster.awaitWhole();
             assertThat(cluster.containers()).as("after " + member.name()).isEqualTo(before);
         }
@@ -216,7 +212,7 @@ class ClusterMaintenanceTest {
                 "the newer format is written",
                 LabCluster.LIMIT,
                 () -> cluster.managers().stream()
-                        .anyMatch(manager -> text(manager, "stackd.log").contains(RAISED)));
+                        .anyMatch(manager -> text(manager, "stackd.log").contains(NewerBuild.RAISED)));
         cluster.deployed(cluster.leader(), "second", ClusterTest.FIVE);
         cluster.leader().good("rm", "second");
         cluster.awaitTruth(cluster.leader());

@@ -96,7 +96,7 @@ class ClusterServicesTest {
         var hosts = asked.stream().map(member -> member.host().address()).collect(Collectors.joining(" "));
         // Queries the nodes in turn, like an external load balancer, and logs each node's response.
         var script = """
-                while :; do
+                while sleep 0.05; do
                   for host in %2$s; do
                     echo "$host $(%1$s timeout 5 %1$s wget -q -O - http://$host:8080/version 2>&1)"
                   done
@@ -152,6 +152,11 @@ class ClusterServicesTest {
                 "only the remaining worker responds",
                 LabCluster.LIMIT,
                 () -> last(said).equals(List.of("1", "refused")));
+        // The port closes before the daemon has finished leaving.
+        Await.until(
+                "the removed worker has left",
+                LabCluster.LIMIT,
+                () -> removed.run("info").out().contains("Swarm: inactive"));
         cluster.join(manager, removed);
         Await.until(
                 "the removed worker responds again as a new node",

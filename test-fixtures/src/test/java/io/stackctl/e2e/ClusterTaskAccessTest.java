@@ -120,10 +120,10 @@ class ClusterTaskAccessTest {
         assertThat(process.waitFor(60, TimeUnit.SECONDS)).as(read(said)).isTrue();
         assertThat(process.exitValue()).isNotZero();
         assertThat(read(said).lines().toList()).hasSizeGreaterThan(1);
-        Await.until(
-                "the command has exited",
-                LabCluster.LIMIT,
-                () -> !other.run("exec", "demo_web.1", "ps").out().contains("sleep 4242"));
+        Await.until("the command has exited", LabCluster.LIMIT, () -> {
+            var processes = other.run("exec", "demo_web.1", "ps");
+            return processes.code() == 0 && !processes.out().contains("sleep 4242");
+        });
     }
 
     @Test

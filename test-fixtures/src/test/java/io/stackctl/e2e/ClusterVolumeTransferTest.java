@@ -165,6 +165,7 @@ class ClusterVolumeTransferTest {
     }
 
     @Test
+    @Tag("e2e")
     void noCommandOverwritesOrDeletesDataWithoutBeingTold() throws Exception {
         deploy("care");
         var manager = cluster.managersBut(cluster.leader()).getFirst();

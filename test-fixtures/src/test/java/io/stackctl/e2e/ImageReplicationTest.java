@@ -32,6 +32,7 @@ class ImageReplicationTest {
     private Path root;
 
     @Test
+    @Tag("e2e")
     void anUploadSurvivesItsLeaderAndAReturningManagerRepairsItself() throws Exception {
         try (var leader = new LocalDaemon(root, "a");
                 var second = new LocalDaemon(root, "b");
@@ -97,6 +98,7 @@ class ImageReplicationTest {
     }
 
     @Test
+    @Tag("e2e")
     void nodesLoadWhatRevisionsNeedAndLoseWhatNoneNeeds() throws Exception {
         try (var manager = new LocalDaemon(root, "a");
                 var late = new LocalDaemon(root, "b")) {

@@ -22,7 +22,8 @@ final class LoadProgram {
         try {
             if (!Files.exists(PROGRAM)
                     || Files.getLastModifiedTime(PROGRAM).compareTo(Files.getLastModifiedTime(SOURCE)) < 0) {
-                var next = PROGRAM.resolveSibling("load.next");
+                var next =
+                        PROGRAM.resolveSibling("load." + ProcessHandle.current().pid());
                 var compiler = Commands.path("gcc", "gcc libc6-dev");
                 Commands.require(
                         List.of(compiler, "-O2", "-static", "-pthread", "-o", next.toString(), SOURCE.toString()));

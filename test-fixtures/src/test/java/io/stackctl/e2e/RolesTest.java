@@ -24,6 +24,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Clients with roles use the CLI through a follower, so that each write is forwarded to the leader. */
+@Tag("e2e")
 @Tag("cluster")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RolesTest {
@@ -62,7 +63,12 @@ class RolesTest {
     private String file(String image) throws IOException {
         return Files.writeString(folder.resolve(image.replace(':', '-') + ".yml"), """
                 services:
-                  web: {image: "%s", secrets: [key], configs: [settings], volumes: ["data:/data"]}
+                  web:
+                    image: "%s"
+                    secrets: [key]
+                    configs: [settings]
+                    volumes: ["data:/data"]
+                    deploy: {update_config: {monitor: 0.1s}, rollback_config: {monitor: 0.1s}}
                 secrets: {key: {file: content}}
                 configs: {settings: {file: content}}
                 volumes: {data: {}}

@@ -3,7 +3,6 @@ package io.stackctl.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.fixtures.Await;
-import io.stackctl.node.store.LogFormat;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -17,12 +16,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Upgrades three managers one at a time to a build that supports a newer Raft log format. */
+@Tag("e2e")
 @Tag("cluster")
 class RollingUpgradeTest {
     private static final Duration LIMIT = Duration.ofSeconds(90);
-    private static final Map<String, String> NEW =
-            Map.of("STACKD_JAVA_OPTIONS", "-Dstackctl.log-format=" + (LogFormat.HIGHEST + 1));
-    private static final String RAISED = "all managers support a newer log format";
 
     @TempDir
     private Path root;
@@ -52,7 +49,7 @@ class RollingUpgradeTest {
             Await.until("the old build exits", LIMIT, () -> !third.daemonRuns());
             assertThat(Files.readString(third.daemonLog()))
                     .contains("was written by a newer version of stackctl: upgrade this node");
-            third.restartDaemon(NEW);
+            third.restartDaemon(NewerBuild.ENVIRONMENT);
             ManagersTest.awaitManagers(third, 1, 2);
             assertThat(third.ask("config", "ls", "-q").output().lines()).hasSize(3);
         }
@@ -60,7 +57,7 @@ class RollingUpgradeTest {
 
     private static void upgrade(Installation machine) throws Exception {
         machine.killDaemon();
-        machine.restartDaemon(NEW);
+        machine.restartDaemon(NewerBuild.ENVIRONMENT);
         ManagersTest.awaitManagers(machine, 1, 2);
     }
 
@@ -75,7 +72,7 @@ class RollingUpgradeTest {
 
     private static boolean raised(Installation machine) {
         try {
-            return Files.readString(machine.daemonLog()).contains(RAISED);
+            return Files.readString(machine.daemonLog()).contains(NewerBuild.RAISED);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -3,6 +3,7 @@ package io.stackctl.e2e;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
@@ -12,7 +13,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * Three managers and two workers shared by all tests of a run, because starting them takes longer than most tests. The
  * cluster is repaired and emptied before each test, which is itself a test, and replaced if that fails.
  */
-final class SharedLab implements BeforeAllCallback, BeforeEachCallback, AfterTestExecutionCallback {
+final class SharedLab implements BeforeAllCallback, BeforeEachCallback, AfterTestExecutionCallback, AfterAllCallback {
     private static final int MANAGERS = 3;
     private static final int WORKERS = 2;
 
@@ -61,6 +62,14 @@ final class SharedLab implements BeforeAllCallback, BeforeEachCallback, AfterTes
             return;
         }
         cluster().keepLogs(context.getRequiredTestMethod().getName());
+    }
+
+    /** The last test's stacks would take the processor from the classes that do not use this lab. */
+    @Override
+    public void afterAll(ExtensionContext context) {
+        if (holder().cluster.isPresent()) {
+            holder().whole();
+        }
     }
 
     private Holder holder() {
