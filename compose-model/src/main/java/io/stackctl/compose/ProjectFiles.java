@@ -1,7 +1,12 @@
 package io.stackctl.compose;
 
+import io.stackctl.diagnostic.Diagnostics;
+import io.stackctl.yaml.ScalarValue;
+import io.stackctl.yaml.Yaml;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -49,6 +54,43 @@ public final class ProjectFiles {
             }
             directory = parent;
         }
+    }
+
+    /**
+     * Returns the project's name: {@code COMPOSE_PROJECT_NAME}, the last one in the files, or else the name of their
+     * directory. Errors elsewhere in the files, such as a missing variable, do not matter.
+     *
+     * @param names the compose files, at least one
+     * @return empty if a file or the name in it cannot be read, or if the name has no usable character
+     */
+    public static Optional<String> name(List<String> names, Environment environment, Files files) {
+        Optional<String> chosen = environment.get("COMPOSE_PROJECT_NAME").filter(name -> !name.isEmpty());
+        if (chosen.isPresent()) {
+            return chosen;
+        }
+        Diagnostics.Collector diagnostics = new Diagnostics.Collector();
+        ComposeReader reader = new ComposeReader(files, Reading.PROJECT, diagnostics);
+        List<String> paths = names.stream()
+                .flatMap(name -> Arrays.stream(name.split(",", -1)))
+                .map(name -> PathNames.resolve(files.workingDirectory(), name))
+                .toList();
+        String directory = PathNames.parent(paths.getFirst());
+        String name = directory.substring(directory.lastIndexOf('/') + 1);
+        Interpolator interpolator = new Interpolator(environment, Reading.PROJECT, diagnostics);
+        for (String path : paths) {
+            Optional<Yaml> given =
+                    reader.read(0, path, path).flatMap(file -> file.root().get("name"));
+            if (given.map(interpolator::interpolate).orElse(null) instanceof Yaml.Scalar scalar
+                    && scalar.value() instanceof ScalarValue.Text(var text)
+                    && !text.isEmpty()) {
+                name = text;
+            }
+        }
+        return Optional.of(name.toLowerCase(Locale.ROOT)
+                        .replaceAll("[^a-z0-9_-]", "")
+                        .replaceFirst("^[_-]+", ""))
+                .filter(usable ->
+                        !usable.isEmpty() && !diagnostics.toDiagnostics().hasErrors());
     }
 
     private static Optional<String> first(List<String> names, String prefix, Files files) {

@@ -2,6 +2,7 @@ package io.stackctl.cli;
 
 import io.stackctl.cli.command.Branch;
 import io.stackctl.cli.command.CommandContext;
+import io.stackctl.cli.command.ProjectCommand;
 import io.stackctl.cli.command.SpecCustomizer;
 import java.io.IOException;
 import java.lang.reflect.Field;
@@ -123,13 +124,15 @@ final class CommandIndexWriter {
         }
         for (var argument : command.positionalParameters()) {
             boolean list = argument.type() == List.class;
+            // Without its argument, such a command needs picocli to find the project.
+            int least = object instanceof ProjectCommand ? 1 : argument.arity().min();
             boolean one = argument.type() == String.class
-                    && argument.arity().min() == 1
+                    && least == 1
                     && argument.arity().max() == 1;
             if (!one && !list) {
                 return Optional.empty();
             }
-            var kind = one ? ARGUMENT : argument.arity().min() == 0 ? ARGUMENTS : SOME_ARGUMENTS;
+            var kind = one ? ARGUMENT : least == 0 ? ARGUMENTS : SOME_ARGUMENTS;
             parts.add(kind + "\t-\t" + place(context, object, argument));
         }
         return Optional.of(parts);

@@ -3,11 +3,13 @@ package io.stackctl.cli;
 import io.stackctl.cli.command.Branch;
 import io.stackctl.cli.command.CommandContext;
 import io.stackctl.cli.command.HelpOption;
+import io.stackctl.cli.command.ProjectCommand;
 import io.stackctl.cli.command.SpecCustomizer;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
@@ -64,6 +66,9 @@ public final class CommandTree {
         for (Branch branch : level) {
             if (!known || branch.names().contains(word)) {
                 var child = line(branch.maker().apply(context));
+                if (parent.getCommand() instanceof Stackctl && child.getCommand() instanceof ProjectCommand command) {
+                    makeArgumentOptional(child.getCommandSpec(), command);
+                }
                 if (known) {
                     grow(child, context, branch.children(), arguments, at + 1);
                 }
@@ -93,5 +98,15 @@ public final class CommandTree {
                             .fallbackValue("true")
                             .build());
         }
+    }
+
+    private static void makeArgumentOptional(CommandSpec spec, ProjectCommand command) {
+        var argument = spec.positionalParameters().getFirst();
+        spec.remove(argument);
+        spec.addPositional(argument.toBuilder()
+                .arity(argument.isMultiValue() ? "0..*" : "0..1")
+                .required(false)
+                .description(argument.description()[0] + " (default: " + command.defaultText() + ")")
+                .build());
     }
 }

@@ -5,6 +5,7 @@ import io.stackctl.cli.command.CommandContext;
 import io.stackctl.cli.command.CommandException;
 import io.stackctl.cli.command.ExitCode;
 import io.stackctl.cli.command.Help;
+import io.stackctl.cli.command.ProjectCommand;
 import io.stackctl.cli.command.TemplateOutput;
 import io.stackctl.wire.Build;
 import java.io.IOException;
@@ -107,6 +108,17 @@ public final class Stackctl implements Callable<Integer> {
     private static int execute(CommandContext context, ParseResult parsed) {
         var path = parsed.asCommandLineList();
         if (path.stream().noneMatch(CommandLine::isUsageHelpRequested)) {
+            var last = path.getLast();
+            try {
+                if (last.getCommand() instanceof ProjectCommand command
+                        && last.getParseResult().matchedPositionals().isEmpty()
+                        && !command.useProject()) {
+                    throw new CommandLine.MissingParameterException(
+                            last, last.getCommandSpec().positionalParameters().getFirst(), "no project");
+                }
+            } catch (CommandException failure) {
+                return tell(context, failure);
+            }
             return new CommandLine.RunLast().execute(parsed);
         }
         Help.print(context, path.getLast());

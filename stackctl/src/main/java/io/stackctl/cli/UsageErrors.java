@@ -1,6 +1,7 @@
 package io.stackctl.cli;
 
 import io.stackctl.cli.command.HelpText;
+import io.stackctl.cli.command.ProjectCommand;
 import io.stackctl.diagnostic.Suggestion;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,7 +76,10 @@ final class UsageErrors {
         int least = 0;
         int most = 0;
         for (var parameter : spec.positionalParameters()) {
-            least += parameter.arity().min();
+            // Only a project makes the argument of such a command optional.
+            least += spec.userObject() instanceof ProjectCommand
+                    ? 1
+                    : parameter.arity().min();
             most = parameter.arity().isVariable()
                     ? Integer.MAX_VALUE
                     : most + parameter.arity().max();

@@ -70,7 +70,7 @@ class CliReferenceTest {
     void aPageShowsUsageAliasesDefaultsAndExamples() {
         assertThat(page("deploy.md"))
                 .contains(
-                        "\nstackctl deploy [OPTIONS] STACK\n",
+                        "\nstackctl deploy [OPTIONS] [STACK]\n",
                         "Aliases: `stackctl up`",
                         "| `-d, --detach` |  | ",
                         "| `--keep N` | 10 | ",

@@ -9,6 +9,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
@@ -24,6 +25,11 @@ public record CommandRun(int code, String out, String err) {
     /** Runs the command as a GitHub Actions runner would. */
     static CommandRun inWorkflow(FakeCluster cluster, String... arguments) {
         return with(Optional.of(cluster), Map.of("GITHUB_ACTIONS", "true"), "", arguments);
+    }
+
+    /** Runs the command in the Compose project of the given file. */
+    static CommandRun inProject(FakeCluster cluster, Path file, String input, String... arguments) {
+        return with(Optional.of(cluster), Map.of("COMPOSE_FILE", file.toString()), input, arguments);
     }
 
     static CommandRun reading(FakeCluster cluster, String input, String... arguments) {

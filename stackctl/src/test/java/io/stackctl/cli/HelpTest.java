@@ -27,7 +27,7 @@ class HelpTest {
     @Test
     void aCommandListsItsAliasesAndOnlyItsOwnOptions() {
         assertThat(CommandRun.withoutDaemon("deploy", "--help").out())
-                .startsWith("Usage:  stackctl deploy [OPTIONS] STACK\n")
+                .startsWith("Usage:  stackctl deploy [OPTIONS] [STACK]\n")
                 .contains("\nAliases:\n  stackctl deploy, stackctl up\n", "\n  -d, --detach  ", "\n      --prune  ")
                 .doesNotContain("--certificate", "--color", "--context", "--host", "--stale")
                 .endsWith("Run 'stackctl --help' for the global options.\n");

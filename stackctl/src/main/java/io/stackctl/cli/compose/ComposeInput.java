@@ -19,8 +19,10 @@ import io.stackctl.diagnostic.Diagnostics;
 import io.stackctl.diagnostic.Palette;
 import io.stackctl.spec.StackSpec;
 import io.stackctl.yaml.Yaml;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -42,6 +44,10 @@ final class ComposeInput {
     private final CommandContext context;
     private final List<String> names;
     private final Environment environment;
+
+    /** The variables before the project's name is added. */
+    private final Environment unnamed;
+
     private final Diagnostics ofEnvironment;
     private final LocalFiles files;
     private final Reading reading;
@@ -73,21 +79,45 @@ final class ComposeInput {
         boolean project = reading == Reading.PROJECT;
         this.environment =
                 project && !names.isEmpty() ? withProjectName(read.environment(), stack) : read.environment();
+        this.unnamed = read.environment();
         // Reading .env is a surprise only to users of docker stack.
         this.ofEnvironment = new Diagnostics(read.diagnostics().all().stream()
                 .filter(found -> !project || found.code() != Code.DOT_ENV_READ)
                 .toList());
     }
 
-    /** Compose always sets this variable. Without a stack, the name is that of the project's directory. */
+    /** Compose always sets this variable. */
     private Environment withProjectName(Environment given, Optional<String> stack) {
         var variables = new TreeMap<>(given.variables());
         var name = stack.or(() -> given.get(PROJECT_NAME))
+                .or(() -> nameInFiles(given))
                 .orElseGet(() -> String.valueOf(directory().getFileName())
                         .toLowerCase(Locale.ROOT)
                         .replaceAll("[^a-z0-9_-]", ""));
         variables.put(PROJECT_NAME, new Environment.Variable(name, "the project"));
         return new Environment(variables);
+    }
+
+    /** Returns the name that Compose would give the project; empty if there are no compose files. */
+    Optional<String> projectName() throws CommandException {
+        if (names.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(unnamed.get(PROJECT_NAME)
+                .filter(name -> !name.isEmpty())
+                .or(() -> nameInFiles(unnamed))
+                .filter(_ -> !ofEnvironment.hasErrors())
+                .orElseThrow(
+                        () -> CommandException.error("cannot read the project's name from " + String.join(", ", names)
+                                + "; specify the stack, or check the files with: stackctl validate --project")));
+    }
+
+    /** Empty for standard input and pipes, which can be read only once. */
+    private Optional<String> nameInFiles(Environment variables) {
+        boolean regular = names.stream()
+                .flatMap(name -> Arrays.stream(name.split(",", -1)))
+                .allMatch(name -> Files.isRegularFile(Path.of(name)));
+        return regular ? ProjectFiles.name(names, variables, files) : Optional.empty();
     }
 
     /** Returns the compose files, as given or as found in the project. There is at least one. */

@@ -79,6 +79,13 @@ public final class StackInput {
         return nowHonoured;
     }
 
+    /** With {@code --project}, returns the project's name. */
+    public Optional<String> projectName(CommandContext context) throws CommandException {
+        return project.chosen() == Reading.PROJECT
+                ? new ComposeInput(context, compose, Reading.PROJECT).projectName()
+                : Optional.empty();
+    }
+
     public Requests.Deploy question(
             CommandContext context, String stack, boolean allowPending, String message, Requests.DeploySettings conduct)
             throws CommandException, ClusterException, InterruptedException {

@@ -7,6 +7,7 @@ import io.stackctl.cli.client.RemoteCommand;
 import io.stackctl.cli.command.CommandContext;
 import io.stackctl.cli.command.CommandException;
 import io.stackctl.cli.command.ExitCode;
+import io.stackctl.cli.compose.LocalProject;
 import io.stackctl.cli.service.RunningTask;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -70,7 +71,9 @@ public final class CopyCommand implements Callable<Integer> {
     }
 
     private void take(ClusterClient client, ContainerPath from) throws Exception {
-        var task = RunningTask.find(client, from.target()).id().value();
+        var task = RunningTask.find(client, LocalProject.service(context, client, from.target()))
+                .id()
+                .value();
         try (var remote = client.containers().take(task, from.folder())) {
             var archive = RemoteStreams.output(remote);
             if (target.equals(PIPE)) {
@@ -101,7 +104,9 @@ public final class CopyCommand implements Callable<Integer> {
     }
 
     private void put(ClusterClient client, ContainerPath to) throws Exception {
-        var task = RunningTask.find(client, to.target()).id().value();
+        var task = RunningTask.find(client, LocalProject.service(context, client, to.target()))
+                .id()
+                .value();
         var containers = client.containers();
         var there = containers.look(task, to.folder());
         if (source.equals(PIPE)) {

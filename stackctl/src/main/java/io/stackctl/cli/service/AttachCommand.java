@@ -5,6 +5,7 @@ import io.stackctl.cli.client.RemoteCommand.Size;
 import io.stackctl.cli.command.CommandContext;
 import io.stackctl.cli.command.ExitCode;
 import io.stackctl.cli.command.RawTerminal;
+import io.stackctl.cli.compose.LocalProject;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -50,7 +51,7 @@ public final class AttachCommand implements Callable<Integer> {
         var keys = DetachKeys.parse(detachKeys);
         try (var client = context.connect()) {
             var services = client.tasks(Optional.empty(), List.of()).services();
-            var task = RunningTask.find(services, target);
+            var task = RunningTask.find(services, LocalProject.service(context, client, target));
             var process = services.stream()
                     .filter(service -> service.service().id().equals(task.service()))
                     .findFirst()

@@ -6,6 +6,7 @@ import io.stackctl.cli.command.CommandContext;
 import io.stackctl.cli.command.CommandException;
 import io.stackctl.cli.command.RawTerminal;
 import io.stackctl.cli.command.SpecCustomizer;
+import io.stackctl.cli.compose.LocalProject;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -77,7 +78,11 @@ public final class ExecCommand implements Callable<Integer>, SpecCustomizer {
             throw CommandException.error("the input device is not a TTY: omit -t, or pass -T");
         }
         try (var client = context.connect()) {
-            var order = order(RunningTask.find(client, target).id().value(), program);
+            var order = order(
+                    RunningTask.find(client, LocalProject.service(context, client, target))
+                            .id()
+                            .value(),
+                    program);
             var raw = typed ? RawTerminal.enter() : Optional.<RawTerminal>empty();
             try (var remote = client.containers().exec(order)) {
                 var conversation = new TerminalSession(context.terminal(), remote);

@@ -8,6 +8,8 @@ import io.stackctl.cli.client.Responses.LoggedLine;
 import io.stackctl.cli.command.CommandContext;
 import io.stackctl.cli.command.CommandException;
 import io.stackctl.cli.command.ExitCode;
+import io.stackctl.cli.command.ProjectCommand;
+import io.stackctl.cli.compose.LocalProject;
 import io.stackctl.compose.GoDurations;
 import io.stackctl.diagnostic.Suggestion;
 import io.stackctl.template.TerminalText;
@@ -37,7 +39,7 @@ import picocli.CommandLine.Parameters;
             "Lines from all nodes are merged in timestamp order. Unreachable nodes are reported on stderr.",
             "A container's stderr is written to stderr."
         })
-public final class LogsCommand implements Callable<Integer> {
+public final class LogsCommand implements Callable<Integer>, ProjectCommand {
     private final CommandContext context;
 
     @Parameters(paramLabel = "SERVICE|TASK|STACK", description = "Service, task or stack whose logs to fetch")
@@ -95,8 +97,18 @@ public final class LogsCommand implements Callable<Integer> {
     /** The services or tasks to request when the target is not a stack. */
     private List<String> targets = List.of();
 
+    private boolean implied;
+
     public LogsCommand(CommandContext context) {
         this.context = context;
+    }
+
+    @Override
+    public boolean useProject() throws CommandException {
+        var project = LocalProject.stack(context);
+        project.ifPresent(name -> target = name);
+        implied = true;
+        return project.isPresent();
     }
 
     @Override
@@ -106,7 +118,13 @@ public final class LogsCommand implements Callable<Integer> {
         var untilTime = time(until, now);
         var lines = lines();
         try (var client = context.connect()) {
-            boolean stack = isStack(client);
+            if (!implied) {
+                target = LocalProject.stackOrService(context, client, target);
+            }
+            boolean stack = implied || isStack(client);
+            if (implied) {
+                LocalProject.requireDeployed(client, target);
+            }
             var request = new Requests.Logs(
                     stack ? target : "", stack ? List.of() : targets, follow, sinceTime, untilTime, lines);
             var prefixes =

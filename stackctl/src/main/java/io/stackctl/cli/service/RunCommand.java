@@ -13,6 +13,7 @@ import io.stackctl.cli.command.ExitCode;
 import io.stackctl.cli.command.Interruption;
 import io.stackctl.cli.command.Limits;
 import io.stackctl.cli.command.SpecCustomizer;
+import io.stackctl.cli.compose.LocalProject;
 import io.stackctl.cli.registry.RegistryCredentials;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Phase;
@@ -100,6 +101,9 @@ public final class RunCommand implements Callable<Integer>, SpecCustomizer {
     @Override
     public Integer call() throws Exception {
         try (var client = context.connect()) {
+            if (BARE_NAME.matcher(model).matches()) {
+                model = LocalProject.service(context, client, model);
+            }
             var service = client.services(Optional.empty(), List.of(model)).services().stream()
                     .filter(found -> found.name().equals(model)
                             || found.service().id().value().equals(model))

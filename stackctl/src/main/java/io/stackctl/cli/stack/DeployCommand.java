@@ -11,6 +11,7 @@ import io.stackctl.cli.command.CommandContext;
 import io.stackctl.cli.command.CommandException;
 import io.stackctl.cli.command.ExitCode;
 import io.stackctl.cli.command.Interruption;
+import io.stackctl.cli.command.ProjectCommand;
 import io.stackctl.cli.command.StackNames;
 import io.stackctl.cli.compose.StackInput;
 import io.stackctl.cli.output.NaturalOrder;
@@ -51,7 +52,7 @@ import picocli.CommandLine.Parameters;
                     + "superseded; 130 interrupted.",
             "After exit code 5 or 130, the rollout continues in the cluster."
         })
-public final class DeployCommand implements Callable<Integer> {
+public final class DeployCommand implements Callable<Integer>, ProjectCommand {
     private final CommandContext context;
 
     @Parameters(paramLabel = "STACK", description = "Name of the stack")
@@ -118,6 +119,18 @@ public final class DeployCommand implements Callable<Integer> {
     /** Used by {@code FastParser}, for which reflective method calls are faster than field access. */
     StackInput input() {
         return input;
+    }
+
+    @Override
+    public String defaultText() {
+        return "with --project, the project's name";
+    }
+
+    @Override
+    public boolean useProject() throws CommandException {
+        var project = input.projectName(context);
+        project.ifPresent(name -> stack = name);
+        return project.isPresent();
     }
 
     @Override

@@ -5,7 +5,9 @@ import io.stackctl.cli.client.ClassPreloading;
 import io.stackctl.cli.client.ClusterException;
 import io.stackctl.cli.client.Requests;
 import io.stackctl.cli.command.CommandContext;
+import io.stackctl.cli.command.CommandException;
 import io.stackctl.cli.command.ExitCode;
+import io.stackctl.cli.command.ProjectCommand;
 import io.stackctl.cli.compose.StackInput;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -27,7 +29,7 @@ import picocli.CommandLine.Parameters;
             "The manager computes the plan with the same code that applies it. To apply exactly this "
                     + "plan, run stackctl deploy --plan ID with the same options."
         })
-public final class DiffCommand implements Callable<Integer> {
+public final class DiffCommand implements Callable<Integer>, ProjectCommand {
     /** The output format of a plan. */
     public enum PlanFormat {
         TEXT,
@@ -67,6 +69,18 @@ public final class DiffCommand implements Callable<Integer> {
     /** Used by {@code FastParser}, for which reflective method calls are faster than field access. */
     StackInput input() {
         return input;
+    }
+
+    @Override
+    public String defaultText() {
+        return "with --project, the project's name";
+    }
+
+    @Override
+    public boolean useProject() throws CommandException {
+        var project = input.projectName(context);
+        project.ifPresent(name -> stack = name);
+        return project.isPresent();
     }
 
     @Override

@@ -4,7 +4,9 @@ import io.stackctl.cli.command.CommandContext;
 import io.stackctl.cli.command.CommandException;
 import io.stackctl.cli.command.ExitCode;
 import io.stackctl.cli.command.ListOptions;
+import io.stackctl.cli.command.ProjectCommand;
 import io.stackctl.cli.command.StackNames;
+import io.stackctl.cli.compose.LocalProject;
 import io.stackctl.cli.listing.RevisionRows;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +22,7 @@ import picocli.CommandLine.Parameters;
         description = "List the retained revisions of a stack, newest first",
         footerHeading = "%nExamples:%n",
         footer = {"  stackctl history demo", "  stackctl history --changes demo", "  stackctl history -o json demo"})
-public final class HistoryCommand implements Callable<Integer> {
+public final class HistoryCommand implements Callable<Integer>, ProjectCommand {
     private final CommandContext context;
 
     @Parameters(paramLabel = "STACK", description = "Name of the stack")
@@ -34,6 +36,13 @@ public final class HistoryCommand implements Callable<Integer> {
 
     public HistoryCommand(CommandContext context) {
         this.context = context;
+    }
+
+    @Override
+    public boolean useProject() throws CommandException {
+        var project = LocalProject.stack(context);
+        project.ifPresent(name -> stack = name);
+        return project.isPresent();
     }
 
     @Override

@@ -2,10 +2,13 @@ package io.stackctl.cli.stack;
 
 import io.stackctl.cli.client.ServiceState;
 import io.stackctl.cli.command.CommandContext;
+import io.stackctl.cli.command.CommandException;
 import io.stackctl.cli.command.ExitCode;
 import io.stackctl.cli.command.FilterOption;
 import io.stackctl.cli.command.ListOptions;
+import io.stackctl.cli.command.ProjectCommand;
 import io.stackctl.cli.command.StackNames;
+import io.stackctl.cli.compose.LocalProject;
 import io.stackctl.cli.listing.ServiceRows;
 import java.util.List;
 import java.util.Optional;
@@ -19,7 +22,7 @@ import picocli.CommandLine.Parameters;
         description = "List the services in the stack",
         footerHeading = "%nExamples:%n",
         footer = {"  stackctl services demo", "  stackctl services --filter mode=global demo"})
-public final class ListServicesCommand implements Callable<Integer> {
+public final class ListServicesCommand implements Callable<Integer>, ProjectCommand {
     private final CommandContext context;
 
     private String stack = "";
@@ -38,6 +41,13 @@ public final class ListServicesCommand implements Callable<Integer> {
     @Parameters(paramLabel = "STACK", description = "Name of the stack")
     void setStack(String name) {
         stack = name;
+    }
+
+    @Override
+    public boolean useProject() throws CommandException {
+        var project = LocalProject.stack(context);
+        project.ifPresent(name -> stack = name);
+        return project.isPresent();
     }
 
     @Override

@@ -5,8 +5,10 @@ import io.stackctl.cli.client.ClusterException;
 import io.stackctl.cli.command.CommandContext;
 import io.stackctl.cli.command.CommandException;
 import io.stackctl.cli.command.ExitCode;
+import io.stackctl.cli.command.ProjectCommand;
 import io.stackctl.cli.command.StackNames;
 import io.stackctl.cli.command.TaskListOptions;
+import io.stackctl.cli.compose.LocalProject;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -24,13 +26,15 @@ import picocli.CommandLine.Parameters;
             "",
             "Error messages are never truncated. On a terminal, IDs are truncated unless you pass --no-trunc."
         })
-public final class ListTasksCommand implements Callable<Integer> {
+public final class ListTasksCommand implements Callable<Integer>, ProjectCommand {
     private final CommandContext context;
 
     private String stack = "";
 
     @Mixin
     private final TaskListOptions options = new TaskListOptions();
+
+    private boolean implied;
 
     public ListTasksCommand(CommandContext context) {
         this.context = context;
@@ -43,11 +47,29 @@ public final class ListTasksCommand implements Callable<Integer> {
     }
 
     @Override
+    public boolean useProject() throws CommandException {
+        var project = LocalProject.stack(context);
+        project.ifPresent(name -> stack = name);
+        implied = true;
+        return project.isPresent();
+    }
+
+    @Override
     public Integer call() throws Exception {
         StackNames.check(stack);
         var printer = options.printer(context);
         try (var client = context.connect()) {
-            var list = printer.print(client, client.tasks(Optional.of(stack), List.of()));
+            var tasks = client.tasks(Optional.of(stack), List.of());
+            if (tasks.services().isEmpty() && implied) {
+                LocalProject.requireDeployed(client, stack);
+            } else if (tasks.services().isEmpty()) {
+                var service = LocalProject.expanded(context, client, stack);
+                if (service.isPresent()) {
+                    context.print(printer.print(client, client.tasks(Optional.empty(), List.of(service.get()))));
+                    return ExitCode.SUCCESS.number();
+                }
+            }
+            var list = printer.print(client, tasks);
             if (list.isEmpty() && isStopped(client)) {
                 context.tell("stack " + stack + " is stopped; start it with: stackctl start " + stack);
                 return ExitCode.SUCCESS.number();

@@ -5,8 +5,11 @@ import io.stackctl.cli.client.Responses.Removed;
 import io.stackctl.cli.client.Responses.RemovedObject;
 import io.stackctl.cli.command.CommandContext;
 import io.stackctl.cli.command.CommandException;
+import io.stackctl.cli.command.Confirmation;
 import io.stackctl.cli.command.ExitCode;
+import io.stackctl.cli.command.ProjectCommand;
 import io.stackctl.cli.command.StackNames;
+import io.stackctl.cli.compose.LocalProject;
 import io.stackctl.cli.output.NaturalOrder;
 import io.stackctl.cli.volume.VolumeRemoval;
 import io.stackctl.cli.wait.WaitOptions;
@@ -29,9 +32,10 @@ import picocli.CommandLine.Parameters;
             "  stackctl rm --volumes demo",
             "",
             "Waits until all tasks have stopped. Named volumes are kept unless you use --volumes.",
-            "External objects are never removed."
+            "External objects are never removed.",
+            "In a Compose project's directory, the default is the project's stack, after a confirmation."
         })
-public final class RemoveStacksCommand implements Callable<Integer> {
+public final class RemoveStacksCommand implements Callable<Integer>, ProjectCommand {
     /** The order in which Docker prints removed objects. */
     private static final List<String> KINDS = List.of("service", "secret", "config", "network");
 
@@ -47,7 +51,7 @@ public final class RemoveStacksCommand implements Callable<Integer> {
 
     @Option(
             names = {"-y", "--yes"},
-            description = "Do not ask before deleting volumes")
+            description = "Do not ask before deleting volumes, or before removing the stack of the current project")
     private boolean yes;
 
     @Mixin
@@ -56,8 +60,18 @@ public final class RemoveStacksCommand implements Callable<Integer> {
     @Mixin
     private final LockOption locking = new LockOption();
 
+    private boolean implied;
+
     public RemoveStacksCommand(CommandContext context) {
         this.context = context;
+    }
+
+    @Override
+    public boolean useProject() throws CommandException {
+        var project = LocalProject.stack(context);
+        project.ifPresent(name -> stacks = List.of(name));
+        implied = true;
+        return project.isPresent();
     }
 
     @Override
@@ -68,7 +82,20 @@ public final class RemoveStacksCommand implements Callable<Integer> {
         if (volumes && wait.detach) {
             throw CommandException.error("--volumes cannot be used with --detach, because the tasks must stop first");
         }
+        // A script's unset variable looks like a missing argument, and must not remove the project that the script is
+        // in.
+        if (implied && volumes && yes) {
+            throw CommandException.error(
+                    "to delete volumes without a question, name the stack: stackctl rm --volumes --yes "
+                            + stacks.getFirst());
+        }
         try (var client = context.connect()) {
+            if (implied) {
+                LocalProject.requireDeployed(client, stacks.getFirst());
+                if (!yes) {
+                    Confirmation.require(context, "This removes the stack " + stacks.getFirst() + " and its history.");
+                }
+            }
             if (!volumes) {
                 return removeAndWait(client).number();
             }
@@ -117,6 +144,9 @@ public final class RemoveStacksCommand implements Callable<Integer> {
     private void tell(ClusterClient client, Removed removed, String stack) throws Exception {
         if (removed.notFound().contains(stack)) {
             context.tell("Nothing found in stack: " + stack + StackNames.meant(client, stack));
+            LocalProject.expanded(context, client, stack)
+                    .ifPresent(service ->
+                            context.tell("To remove the project's service, run: stackctl service rm " + service));
         }
         removed.objects().stream()
                 .filter(object -> object.stack().equals(stack))

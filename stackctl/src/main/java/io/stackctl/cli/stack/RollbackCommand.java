@@ -3,7 +3,9 @@ package io.stackctl.cli.stack;
 import io.stackctl.cli.command.CommandContext;
 import io.stackctl.cli.command.CommandException;
 import io.stackctl.cli.command.ExitCode;
+import io.stackctl.cli.command.ProjectCommand;
 import io.stackctl.cli.command.StackNames;
+import io.stackctl.cli.compose.LocalProject;
 import io.stackctl.cli.compose.StackInput;
 import io.stackctl.cli.progress.Expectation;
 import io.stackctl.cli.wait.AwaitedStack;
@@ -28,7 +30,7 @@ import picocli.CommandLine.Parameters;
             "Exit codes: 0 converged; 4 failed; 5 timed out; 6 tasks cannot be placed; 7 stack locked or "
                     + "rollback superseded; 130 interrupted."
         })
-public final class RollbackCommand implements Callable<Integer> {
+public final class RollbackCommand implements Callable<Integer>, ProjectCommand {
     private final CommandContext context;
 
     @Parameters(paramLabel = "STACK", description = "Name of the stack")
@@ -57,6 +59,13 @@ public final class RollbackCommand implements Callable<Integer> {
 
     public RollbackCommand(CommandContext context) {
         this.context = context;
+    }
+
+    @Override
+    public boolean useProject() throws CommandException {
+        var project = LocalProject.stack(context);
+        project.ifPresent(name -> stack = name);
+        return project.isPresent();
     }
 
     @Override

@@ -1,7 +1,10 @@
 package io.stackctl.cli.stack;
 
 import io.stackctl.cli.command.CommandContext;
+import io.stackctl.cli.command.CommandException;
 import io.stackctl.cli.command.ExitCode;
+import io.stackctl.cli.command.ProjectCommand;
+import io.stackctl.cli.compose.LocalProject;
 import io.stackctl.cli.wait.WaitOptions;
 import io.stackctl.plan.ServiceOperations.Operation;
 import java.util.ArrayList;
@@ -21,7 +24,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Each service returns to its previous replica count, unless it was scaled while stopped."
         })
-public final class StartCommand implements Callable<Integer> {
+public final class StartCommand implements Callable<Integer>, ProjectCommand {
     private final CommandContext context;
 
     @Parameters(arity = "1..*", paramLabel = "STACK|SERVICE", description = "Stack names, or service names or IDs")
@@ -30,14 +33,28 @@ public final class StartCommand implements Callable<Integer> {
     @Mixin
     private final WaitOptions wait = new WaitOptions();
 
+    private boolean implied;
+
     public StartCommand(CommandContext context) {
         this.context = context;
     }
 
     @Override
+    public boolean useProject() throws CommandException {
+        var project = LocalProject.stack(context);
+        project.ifPresent(name -> names = List.of(name));
+        implied = true;
+        return project.isPresent();
+    }
+
+    @Override
     public Integer call() throws Exception {
         try (var client = context.connect()) {
-            var started = client.operations().operate(Operation.START, names);
+            if (implied) {
+                LocalProject.requireDeployed(client, names.getFirst());
+            }
+            var started = client.operations()
+                    .operate(Operation.START, implied ? names : LocalProject.stacksOrServices(context, client, names));
             OperationProgress.tell(context, started, "Starting", "is already started");
             if (wait.detach) {
                 return ExitCode.SUCCESS.number();

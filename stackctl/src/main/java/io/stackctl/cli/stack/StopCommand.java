@@ -1,7 +1,10 @@
 package io.stackctl.cli.stack;
 
 import io.stackctl.cli.command.CommandContext;
+import io.stackctl.cli.command.CommandException;
 import io.stackctl.cli.command.ExitCode;
+import io.stackctl.cli.command.ProjectCommand;
+import io.stackctl.cli.compose.LocalProject;
 import io.stackctl.cli.wait.WaitOptions;
 import io.stackctl.plan.ServiceOperations.Operation;
 import java.util.ArrayList;
@@ -22,7 +25,7 @@ import picocli.CommandLine.Parameters;
             "Replica counts are remembered: stackctl start or the next deploy starts the tasks again.",
             "Networks, secrets, configs, volumes and published ports are kept."
         })
-public final class StopCommand implements Callable<Integer> {
+public final class StopCommand implements Callable<Integer>, ProjectCommand {
     private final CommandContext context;
 
     @Parameters(arity = "1..*", paramLabel = "STACK|SERVICE", description = "Stack names, or service names or IDs")
@@ -31,14 +34,28 @@ public final class StopCommand implements Callable<Integer> {
     @Mixin
     private final WaitOptions wait = new WaitOptions();
 
+    private boolean implied;
+
     public StopCommand(CommandContext context) {
         this.context = context;
     }
 
     @Override
+    public boolean useProject() throws CommandException {
+        var project = LocalProject.stack(context);
+        project.ifPresent(name -> names = List.of(name));
+        implied = true;
+        return project.isPresent();
+    }
+
+    @Override
     public Integer call() throws Exception {
         try (var client = context.connect()) {
-            var stopped = client.operations().operate(Operation.STOP, names);
+            if (implied) {
+                LocalProject.requireDeployed(client, names.getFirst());
+            }
+            var stopped = client.operations()
+                    .operate(Operation.STOP, implied ? names : LocalProject.stacksOrServices(context, client, names));
             OperationProgress.tell(context, stopped, "Stopping", "is already stopped");
             if (wait.detach) {
                 return ExitCode.SUCCESS.number();

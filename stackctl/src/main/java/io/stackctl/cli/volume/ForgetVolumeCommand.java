@@ -3,6 +3,7 @@ package io.stackctl.cli.volume;
 import io.stackctl.cli.client.VolumeState;
 import io.stackctl.cli.command.CommandContext;
 import io.stackctl.cli.command.CommandException;
+import io.stackctl.cli.command.Confirmation;
 import io.stackctl.cli.command.ExitCode;
 import io.stackctl.cli.listing.VolumeRows;
 import java.util.List;

@@ -5,6 +5,7 @@ import io.stackctl.cli.client.ClusterException;
 import io.stackctl.cli.client.VolumeState;
 import io.stackctl.cli.command.CommandContext;
 import io.stackctl.cli.command.CommandException;
+import io.stackctl.cli.command.Confirmation;
 import io.stackctl.cli.listing.VolumeRows;
 import io.stackctl.spec.Namespace;
 import java.util.ArrayList;

@@ -1,19 +1,17 @@
-package io.stackctl.cli.volume;
+package io.stackctl.cli.command;
 
-import io.stackctl.cli.command.CommandContext;
-import io.stackctl.cli.command.CommandException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 
 /** Asks before data is deleted or given up. */
-final class Confirmation {
+public final class Confirmation {
     private static final int ANSWER_BYTES = 64;
 
     private Confirmation() {}
 
     /** Prints the text, reads a line from stdin, and fails unless that is yes. */
-    static void require(CommandContext context, String text) throws CommandException {
+    public static void require(CommandContext context, String text) throws CommandException {
         context.tell(text);
         context.terminal().err().print("Are you sure you want to continue? [y/N] ");
         context.terminal().flush();

@@ -1,0 +1,109 @@
+package io.stackctl.cli.compose;
+
+import io.stackctl.cli.client.ClusterClient;
+import io.stackctl.cli.client.ClusterException;
+import io.stackctl.cli.client.ServiceState;
+import io.stackctl.cli.command.CommandContext;
+import io.stackctl.cli.command.CommandException;
+import io.stackctl.cli.command.StackNames;
+import io.stackctl.compose.Reading;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Translates names that are relative to the Compose project in the working directory into the cluster's names. */
+public final class LocalProject {
+    private LocalProject() {}
+
+    /** Returns the name of the project's stack; empty if there is no project. */
+    public static Optional<String> stack(CommandContext context) throws CommandException {
+        return new ComposeInput(context, new ComposeFileOption(), Reading.PROJECT).projectName();
+    }
+
+    /** Fails unless the cluster has the project's stack, so that a service of the same name is not used in its place. */
+    public static void requireDeployed(ClusterClient client, String stack)
+            throws CommandException, ClusterException, InterruptedException {
+        if (client.stacks().stream().noneMatch(found -> found.stack().name().equals(stack))) {
+            throw CommandException.error(
+                    "this project is not deployed as stack " + stack + StackNames.meant(client, stack)
+                            + "; if its stack has another name, specify it, or set COMPOSE_PROJECT_NAME in .env");
+        }
+    }
+
+    /**
+     * Expands {@code db} or {@code db.2} to the name of the project's deployed service or task. Any other name, and a name
+     * that the cluster already has for a service, is returned unchanged.
+     */
+    public static String service(CommandContext context, ClusterClient client, String name)
+            throws ClusterException, InterruptedException {
+        return resolve(context, client, name, false);
+    }
+
+    /** Like {@link #service}, for commands that also accept stacks. The name of a stack is returned unchanged too. */
+    public static String stackOrService(CommandContext context, ClusterClient client, String name)
+            throws ClusterException, InterruptedException {
+        return resolve(context, client, name, true);
+    }
+
+    /** Applies {@link #stackOrService} to each name. */
+    public static List<String> stacksOrServices(CommandContext context, ClusterClient client, List<String> names)
+            throws ClusterException, InterruptedException {
+        var resolved = new ArrayList<String>();
+        for (var name : names) {
+            resolved.add(stackOrService(context, client, name));
+        }
+        return resolved;
+    }
+
+    private static String resolve(CommandContext context, ClusterClient client, String name, boolean stacks)
+            throws ClusterException, InterruptedException {
+        var full = expanded(context, client, name);
+        if (full.isEmpty()) {
+            return name;
+        }
+        var service = beforeDot(name);
+        boolean isService = client.services(Optional.empty(), List.of(service)).services().stream()
+                .anyMatch(found -> found.name().equals(service));
+        if (isService
+                || (stacks
+                        && client.stacks().stream()
+                                .anyMatch(found -> found.stack().name().equals(name)))) {
+            context.tell("Using the " + (isService ? "service " : "stack ") + name
+                    + "; for the project's service of that name, specify " + full.get());
+            return name;
+        }
+        return full.get();
+    }
+
+    /** Returns the full name if the project has a deployed service of this name, whatever else the name may mean. */
+    public static Optional<String> expanded(CommandContext context, ClusterClient client, String name)
+            throws ClusterException, InterruptedException {
+        Optional<String> stack;
+        try {
+            stack = stack(context);
+        } catch (CommandException _) {
+            // A broken compose file nearby must not affect commands that name their target in full.
+            return Optional.empty();
+        }
+        if (stack.isEmpty()) {
+            return Optional.empty();
+        }
+        var prefix = stack.get() + "_";
+        // A dot is part of a task's name, or of a service's name in the file, which is deployed with a hyphen.
+        var dotted = prefix + name.replace('.', '-');
+        var plain = prefix + beforeDot(name);
+        var deployed = client.services(Optional.empty(), List.of(dotted, plain)).services().stream()
+                .filter(service -> service.stackName().equals(stack))
+                .map(ServiceState::name)
+                .toList();
+        boolean task = deployed.contains(plain) && name.matches("[^.]+\\.\\d.*");
+        return deployed.contains(dotted) && !task
+                ? Optional.of(dotted)
+                : Optional.of(prefix + name).filter(_ -> deployed.contains(plain));
+    }
+
+    private static String beforeDot(String name) {
+        int dot = name.indexOf('.');
+        return dot > 0 ? name.substring(0, dot) : name;
+    }
+}
