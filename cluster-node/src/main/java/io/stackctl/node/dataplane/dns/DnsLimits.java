@@ -6,11 +6,14 @@ import java.time.Duration;
 public final class DnsLimits {
     private DnsLimits() {}
 
-    /** Maximum concurrent queries to upstream resolvers. Further queries get SERVFAIL immediately. */
+    /** Maximum concurrent queries to upstream resolvers. Further queries get SERVFAIL immediately. Shared fairly between stacks. */
     public static final int QUERIES_IN_FLIGHT = 256;
 
-    /** Maximum open TCP connections. Further connections are closed. */
-    public static final int CONNECTIONS = 64;
+    /**
+     * Maximum open TCP connections, shared fairly between stacks. Further connections are closed. A lookup of a large
+     * service needs TCP, and all its tasks may look up their peers at once.
+     */
+    public static final int CONNECTIONS = 512;
 
     /** A TCP connection without a query for this long is closed. */
     public static final Duration CONNECTION_IDLE = Duration.ofSeconds(10);

@@ -14,16 +14,17 @@ import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
 import io.netty.handler.codec.LengthFieldPrepender;
 import io.netty.handler.timeout.IdleStateHandler;
 import io.stackctl.node.io.EventLoops;
+import io.stackctl.node.limits.FairLimit;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /** Opens the UDP and TCP sockets for one address. */
 final class DnsListener {
     private final EventLoops loops;
     private final Responder responder;
-    private final ConnectionCount connections = new ConnectionCount(DnsLimits.CONNECTIONS);
+    private final ConnectionCount connections = new ConnectionCount();
 
     DnsListener(EventLoops loops, Responder responder) {
         this.loops = loops;
@@ -93,21 +94,19 @@ final class DnsListener {
 
     /** Closes new connections once the limit is reached. */
     @Sharable
-    private static final class ConnectionCount extends ChannelInboundHandlerAdapter {
-        private final int limit;
-        private final AtomicInteger open = new AtomicInteger();
-
-        ConnectionCount(int limit) {
-            this.limit = limit;
-        }
+    private final class ConnectionCount extends ChannelInboundHandlerAdapter {
+        private final FairLimit open = new FairLimit(DnsLimits.CONNECTIONS);
 
         @Override
         public void channelActive(ChannelHandlerContext context) {
-            context.channel().closeFuture().addListener(_ -> open.decrementAndGet());
-            if (open.incrementAndGet() > limit) {
+            var permit = context.channel().remoteAddress() instanceof InetSocketAddress client
+                    ? open.tryAcquire(responder.stack(client.getAddress()))
+                    : Optional.<FairLimit.Permit>empty();
+            if (permit.isEmpty()) {
                 var _ = context.close();
                 return;
             }
+            context.channel().closeFuture().addListener(_ -> permit.get().close());
             context.fireChannelActive();
         }
     }

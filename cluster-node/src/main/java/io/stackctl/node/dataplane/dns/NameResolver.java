@@ -41,6 +41,14 @@ final class NameResolver {
         record Unknown() implements Found {}
     }
 
+    /** The name under which a client counts against shared limits. */
+    String stack(InetAddress asking) {
+        return client(asking)
+                .flatMap(client -> client.stack()
+                        .or(() -> client.task().map(task -> task.service().value())))
+                .orElse("");
+    }
+
     Outside outside(InetAddress asking) {
         return client(asking).map(Client::outside).orElseGet(Outside.HostResolvers::new);
     }

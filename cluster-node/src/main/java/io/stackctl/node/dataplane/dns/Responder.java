@@ -24,6 +24,11 @@ final class Responder {
         this.names = Optional.of(names);
     }
 
+    /** The name under which a client counts against shared limits. */
+    String stack(InetAddress client) {
+        return names.map(known -> known.stack(client)).orElse("");
+    }
+
     /** Returns the number of queries for our names. */
     long answered() {
         return answered.sum();
@@ -71,6 +76,7 @@ final class Responder {
             case NameResolver.Found.Unknown() ->
                 // A UDP client is told to retry over TCP, so fetching the complete response for it would be wasted.
                 upstream.ask(
+                        current.stack(client),
                         query,
                         current.outside(client),
                         tcp,

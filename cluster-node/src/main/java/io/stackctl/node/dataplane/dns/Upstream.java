@@ -3,6 +3,7 @@ package io.stackctl.node.dataplane.dns;
 import io.netty.channel.EventLoop;
 import io.stackctl.node.dataplane.dns.DnsTable.Outside;
 import io.stackctl.node.io.EventLoops;
+import io.stackctl.node.limits.FairLimit;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
@@ -11,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -25,7 +25,7 @@ final class Upstream {
     private final ResolvConf resolvConf;
     private final Supplier<List<InetAddress>> ofEngine;
     private final SecureRandom random = new SecureRandom();
-    private final AtomicInteger inFlight = new AtomicInteger();
+    private final FairLimit inFlight;
 
     /** Servers that recently failed to respond, with the nanoTime until which other servers are tried first. */
     private final Map<InetSocketAddress, Long> penalties = new ConcurrentHashMap<>();
@@ -37,6 +37,7 @@ final class Upstream {
         this.ofEngine = ofEngine;
         this.loops = loops;
         this.settings = settings;
+        this.inFlight = new FairLimit(settings.queriesInFlight());
         this.resolvConf = new ResolvConf(settings.resolvConf(), DnsLimits.RESOLV_CONF_RECHECK);
     }
 
@@ -48,21 +49,22 @@ final class Upstream {
      * Forwards the query and delivers exactly one response on the given loop: the server's response, or SERVFAIL if no
      * server responded, there is no server, or too many queries are pending.
      *
+     * @param stack the stack whose share of the pending queries this one uses
      * @param complete whether to fetch a truncated response again over TCP
      */
-    void ask(Query query, Outside outside, boolean complete, EventLoop loop, Consumer<byte[]> answer) {
+    void ask(String stack, Query query, Outside outside, boolean complete, EventLoop loop, Consumer<byte[]> answer) {
         List<InetSocketAddress> servers = servers(outside);
         if (servers.isEmpty()) {
             answer.accept(Messages.empty(query, refusal(outside)));
             return;
         }
-        if (inFlight.incrementAndGet() > settings.queriesInFlight()) {
-            inFlight.decrementAndGet();
+        var permit = inFlight.tryAcquire(stack);
+        if (permit.isEmpty()) {
             answer.accept(Messages.empty(query, ResponseCode.SERVER_FAILURE));
             return;
         }
         var exchange = new Exchange(this, query, servers, complete, loop, reply -> {
-            inFlight.decrementAndGet();
+            permit.get().close();
             answer.accept(reply);
         });
         exchange.start();

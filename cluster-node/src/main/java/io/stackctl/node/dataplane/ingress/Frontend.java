@@ -31,4 +31,9 @@ public record Frontend(
     public Frontend(PublishedPort port, String service, List<Backend> backends) {
         this(port, service, backends, List.of(), Optional.empty(), false);
     }
+
+    /** The name under which the port counts against shared limits. Nodes know only the service's name, {@code STACK_SERVICE}. */
+    String stack() {
+        return service.split("_", 2)[0];
+    }
 }

@@ -6,7 +6,7 @@ import java.time.Duration;
 public final class IngressLimits {
     private IngressLimits() {}
 
-    /** Maximum open connections through the proxy; each uses two sockets. Further connections are closed. */
+    /** Maximum open connections through the proxy; each uses two sockets. Further connections are closed. Shared fairly between stacks. */
     public static final int CONNECTIONS = 8192;
 
     /**

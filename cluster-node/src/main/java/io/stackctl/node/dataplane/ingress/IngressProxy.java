@@ -145,7 +145,7 @@ public final class IngressProxy implements AutoCloseable {
 
     /** Returns the number of connections waiting for their service's first backend. */
     int heldConnections() {
-        return shared.held().get();
+        return shared.held().inUse();
     }
 
     /** Returns the bytes that all connections have read from one side and not yet written to the other. */

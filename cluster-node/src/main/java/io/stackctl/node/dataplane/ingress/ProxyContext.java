@@ -1,7 +1,7 @@
 package io.stackctl.node.dataplane.ingress;
 
 import io.stackctl.node.io.EventLoops;
-import java.util.concurrent.atomic.AtomicInteger;
+import io.stackctl.node.limits.FairLimit;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** State shared by all published ports of one proxy. */
@@ -10,8 +10,8 @@ record ProxyContext(
         IngressSettings settings,
         OpenConnections open,
         BufferBudget budget,
-        AtomicInteger connections,
-        AtomicInteger held,
+        FairLimit connections,
+        FairLimit held,
         AtomicReference<Transit> transit) {
     ProxyContext(EventLoops loops, IngressSettings settings) {
         this(
@@ -19,8 +19,8 @@ record ProxyContext(
                 settings,
                 new OpenConnections(),
                 new BufferBudget(settings.bufferedBytes()),
-                new AtomicInteger(),
-                new AtomicInteger(),
+                new FairLimit(settings.connections()),
+                new FairLimit(settings.held()),
                 new AtomicReference<>(Transit.NONE));
     }
 }

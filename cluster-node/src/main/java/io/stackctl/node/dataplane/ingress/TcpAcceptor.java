@@ -9,9 +9,10 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.epoll.EpollChannelOption;
 import io.netty.channel.socket.SocketChannel;
+import io.stackctl.node.limits.FairLimit;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -29,7 +30,9 @@ final class TcpAcceptor extends ChannelInitializer<SocketChannel> implements Acc
     private final AtomicInteger connections = new AtomicInteger();
 
     /** Connections that wait for a first backend. */
-    private final Set<TcpConnection> held = ConcurrentHashMap.newKeySet();
+    private final Map<TcpConnection, FairLimit.Permit> held = new ConcurrentHashMap<>();
+
+    private volatile String stack;
 
     private volatile Optional<Duration> hold;
     private volatile boolean proxyProtocol;
@@ -38,6 +41,7 @@ final class TcpAcceptor extends ChannelInitializer<SocketChannel> implements Acc
     TcpAcceptor(ProxyContext shared, BackendLists tables, Frontend frontend) {
         this.shared = shared;
         this.tables = tables;
+        this.stack = frontend.stack();
         this.hold = frontend.hold();
         this.proxyProtocol = frontend.proxyProtocol();
     }
@@ -49,7 +53,9 @@ final class TcpAcceptor extends ChannelInitializer<SocketChannel> implements Acc
         client.pipeline().addLast(end);
         var backends = tables.of(
                 client.localAddress().getAddress(), client.remoteAddress().getAddress());
-        if (backends.isEmpty() || shared.connections().get() > shared.settings().connections()) {
+        var permit = shared.connections().tryAcquire(stack);
+        permit.ifPresent(taken -> client.closeFuture().addListener(_ -> taken.close()));
+        if (backends.isEmpty() || permit.isEmpty()) {
             end.reset();
         } else {
             new TcpConnection(shared, this, end, backends.get()).start();
@@ -67,7 +73,7 @@ final class TcpAcceptor extends ChannelInitializer<SocketChannel> implements Acc
     private final class Counter extends ChannelInboundHandlerAdapter {
         @Override
         public void channelRead(ChannelHandlerContext context, Object client) {
-            shared.connections().incrementAndGet();
+
             if (connections.incrementAndGet() >= shared.settings().connectionsOfPort()) {
                 context.channel().config().setAutoRead(false);
             }
@@ -77,7 +83,7 @@ final class TcpAcceptor extends ChannelInitializer<SocketChannel> implements Acc
     }
 
     private void left(Channel socket) {
-        shared.connections().decrementAndGet();
+
         if (connections.decrementAndGet() < shared.settings().connectionsOfPort() && socket.isOpen()) {
             socket.config().setAutoRead(true);
         }
@@ -108,17 +114,17 @@ final class TcpAcceptor extends ChannelInitializer<SocketChannel> implements Acc
     /** Holds a connection until there are backends. Returns false if too many are waiting or the port is closed. */
     boolean hold(TcpConnection connection) {
         if (held.size() >= shared.settings().heldOfPort()
-                || shared.held().get() >= shared.settings().held()) {
+                || shared.held().inUse() >= shared.settings().held()) {
             makeRoom();
         }
         if (closed || held.size() >= shared.settings().heldOfPort()) {
             return false;
         }
-        if (shared.held().incrementAndGet() > shared.settings().held()) {
-            shared.held().decrementAndGet();
+        var permit = shared.held().tryAcquire(stack);
+        if (permit.isEmpty()) {
             return false;
         }
-        held.add(connection);
+        Optional.ofNullable(held.put(connection, permit.get())).ifPresent(FairLimit.Permit::close);
         if (closed || !connection.backends().isEmpty()) {
             // The backends changed after the connection checked them, so nothing else would wake it.
             connection.wake();
@@ -131,16 +137,14 @@ final class TcpAcceptor extends ChannelInitializer<SocketChannel> implements Acc
      * Some still await a response, so they are kept while there is room.
      */
     private void makeRoom() {
-        held.stream().filter(TcpConnection::hasSaidAll).findAny().ifPresent(silent -> {
+        held.keySet().stream().filter(TcpConnection::hasSaidAll).findAny().ifPresent(silent -> {
             release(silent);
             silent.drop();
         });
     }
 
     void release(TcpConnection connection) {
-        if (held.remove(connection)) {
-            shared.held().decrementAndGet();
-        }
+        Optional.ofNullable(held.remove(connection)).ifPresent(FairLimit.Permit::close);
     }
 
     boolean isClosed() {
@@ -151,8 +155,9 @@ final class TcpAcceptor extends ChannelInitializer<SocketChannel> implements Acc
     public void use(Frontend frontend) {
         hold = frontend.hold();
         proxyProtocol = frontend.proxyProtocol();
+        stack = frontend.stack();
         tables.use(frontend);
-        held.forEach(connection -> {
+        held.keySet().forEach(connection -> {
             if (!connection.backends().isEmpty()) {
                 connection.wake();
             }
@@ -162,6 +167,6 @@ final class TcpAcceptor extends ChannelInitializer<SocketChannel> implements Acc
     @Override
     public void closed() {
         closed = true;
-        held.forEach(TcpConnection::wake);
+        held.keySet().forEach(TcpConnection::wake);
     }
 }

@@ -14,9 +14,11 @@ import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -96,16 +98,24 @@ final class DnsServerTest {
 
     private static final DnsTable TABLE = new DnsTable(
             Map.of(
-                    SHOP_CLIENT, Client.on(List.of("shop", "shared")),
-                    BLOG_CLIENT, Client.on(List.of("blog"))),
+                    SHOP_CLIENT,
+                    Client.on(List.of("shop", "shared")),
+                    BLOG_CLIENT,
+                    new Client(List.of("blog"), Optional.of("blog"), new DnsTable.Outside.HostResolvers())),
             Map.of(
                     "shop",
                     new Zone(
                             Map.of(
-                                    "Web", addresses(1, 3),
-                                    "idle", List.of(),
-                                    "many", addresses(1, 60),
-                                    "db", addresses(200, 200)),
+                                    "Web",
+                                    addresses(1, 3),
+                                    "idle",
+                                    List.of(),
+                                    "many",
+                                    addresses(1, 60),
+                                    "tasks.large",
+                                    addresses(1, 200),
+                                    "db",
+                                    addresses(200, 200)),
                             Map.of(InetAddress.ofLiteral("10.1.0.1"), "shop_web.1.k3x")),
                     "shared",
                     new Zone(Map.of("db", addresses(90, 90), "idle", addresses(91, 91)), Map.of()),
@@ -191,6 +201,55 @@ final class DnsServerTest {
         Answer edns = from(SHOP_CLIENT).askWithEdns("many.", DnsRecordType.A, 1232);
         assertThat(edns.truncated()).isFalse();
         assertThat(edns.values()).hasSize(60);
+    }
+
+    @Test
+    void twoHundredTasksFindAllTheirPeersAtOnce() throws IOException {
+        var client = from(SHOP_CLIENT);
+        var seenWithoutTcp = new TreeSet<String>();
+        var connections = new ArrayList<Socket>();
+        try {
+            for (int task = 0; task < 200; task++) {
+                var first = client.ask("tasks.large.", DnsRecordType.A);
+                assertThat(first.truncated()).isTrue();
+                seenWithoutTcp.add(first.values().getFirst());
+                connections.add(new Socket(GATEWAY, port, SHOP_CLIENT, 0));
+            }
+
+            assertThat(seenWithoutTcp)
+                    .as("truncated responses rotate through all tasks")
+                    .hasSize(200);
+            assertThat(client.askOverTcp("tasks.large.", DnsRecordType.A).values())
+                    .hasSize(200)
+                    .doesNotHaveDuplicates();
+            assertThat(client.askWithEdns("tasks.large.", DnsRecordType.A, 4096).values())
+                    .hasSize(200);
+            assertThat(client.askWithEdns("tasks.large.", DnsRecordType.A, 1232).truncated())
+                    .isTrue();
+        } finally {
+            for (var connection : connections) {
+                connection.close();
+            }
+        }
+    }
+
+    @Test
+    void pendingQueriesOfOneStackDoNotFailThoseOfAnother() throws Exception {
+        restart(Duration.ofSeconds(30), 1);
+        try (var silent = FakeResolver.silent(upstream(FIRST));
+                DatagramSocket greedy = from(SHOP_CLIENT).open();
+                DatagramSocket other = from(BLOG_CLIENT).open()) {
+            DnsClient.send(greedy, DnsClient.query(1, "a.example.", DnsRecordType.A, 0));
+            assertThat(silent.asked().take()).isNotEmpty();
+            assertThat(from(SHOP_CLIENT).ask("b.example.", DnsRecordType.A).code())
+                    .isEqualTo(2);
+
+            DnsClient.send(other, DnsClient.query(2, "c.example.", DnsRecordType.A, 0));
+
+            assertThat(silent.asked().take())
+                    .as("the other stack's query is forwarded")
+                    .isNotEmpty();
+        }
     }
 
     @Test

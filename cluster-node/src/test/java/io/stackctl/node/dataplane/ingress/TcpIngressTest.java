@@ -224,6 +224,24 @@ final class TcpIngressTest {
         }
     }
 
+    @Test
+    void aStackThatHasUsedUpTheProxysConnectionsDoesNotLockOutAnother() throws IOException {
+        var limit = Duration.ofSeconds(30);
+        proxy = new IngressProxy(LOOPS, new IngressSettings(limit, limit, 10, 15, 1, 50, 256 * 1024, limit, 10));
+        int blogPort = FreePorts.next();
+        try (var a = TestService.echo("a")) {
+            var blog = new Frontend(
+                    new PublishedPort(Optional.empty(), blogPort, Protocol.TCP), "blog_web", List.of(a.backend()));
+            assertThat(proxy.use(List.of(frontend(a.backend()), blog))).isEmpty();
+            try (var greedy = new TestClient(port)) {
+                assertThat(greedy.ask("1")).isEqualTo("a");
+
+                assertThatThrownBy(() -> TestClient.askOnce(port, "2")).isInstanceOf(IOException.class);
+                assertThat(TestClient.askOnce(blogPort, "3")).isEqualTo("a");
+            }
+        }
+    }
+
     static IngressSettings settings(Duration hold, int held, int connectionsOfPort) {
         return new IngressSettings(
                 SETTINGS.connectTimeout(),

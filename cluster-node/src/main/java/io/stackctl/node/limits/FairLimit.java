@@ -1,0 +1,151 @@
+package io.stackctl.node.limits;
+
+import io.stackctl.spec.Namespace;
+import io.stackctl.spec.ServiceSpec;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+
+/**
+ * A limit on concurrent work that one stack cannot use up. Any stack may fill the limit. Once it is full, a stack that
+ * holds less than an eighth of it is still admitted, until twice the limit is in use. A released permit goes to the
+ * waiting stack that holds the fewest. Thread-safe.
+ */
+public final class FairLimit {
+    private static final int SHARES = 8;
+
+    private final int limit;
+    private final int share;
+    private final Map<String, Integer> held = new HashMap<>();
+
+    /** The stack that was served longest ago comes first. */
+    private final SequencedMap<String, Deque<Permit>> waiting = new LinkedHashMap<>();
+
+    private int total;
+
+    public FairLimit(int limit) {
+        this.limit = limit;
+        this.share = Math.max(1, limit / SHARES);
+    }
+
+    /** The name under which a service's work counts. A standalone service is a stack of its own. */
+    public static String stackOf(ServiceSpec spec) {
+        return Namespace.of(spec).orElse(spec.name());
+    }
+
+    /** One unit of the limit. Closing it is idempotent. */
+    public final class Permit implements AutoCloseable {
+        private final String stack;
+        private final CountDownLatch granted = new CountDownLatch(1);
+        private boolean closed;
+
+        private Permit(String stack) {
+            this.stack = stack;
+        }
+
+        @Override
+        public void close() {
+            release(this);
+        }
+    }
+
+    /** Returns empty instead of waiting. */
+    public synchronized Optional<Permit> tryAcquire(String stack) {
+        if (!admits(stack)) {
+            return Optional.empty();
+        }
+        var permit = new Permit(stack);
+        grant(permit);
+        return Optional.of(permit);
+    }
+
+    public Permit acquire(String stack) throws InterruptedException {
+        return acquire(stack, Duration.ofDays(1), () -> true).orElseThrow();
+    }
+
+    /** Waits for a permit. Calls {@code keepWaiting} on this thread at each interval, and returns empty if it declines. */
+    public Optional<Permit> acquire(String stack, Duration interval, BooleanSupplier keepWaiting)
+            throws InterruptedException {
+        var permit = enqueue(stack);
+        boolean taken = false;
+        try {
+            do {
+                taken = permit.granted.await(interval.toNanos(), TimeUnit.NANOSECONDS);
+            } while (!taken && keepWaiting.getAsBoolean());
+            return taken ? Optional.of(permit) : Optional.empty();
+        } finally {
+            if (!taken) {
+                permit.close();
+            }
+        }
+    }
+
+    public synchronized int inUse() {
+        return total;
+    }
+
+    private synchronized Permit enqueue(String stack) {
+        var permit = new Permit(stack);
+        waiting.computeIfAbsent(stack, _ -> new ArrayDeque<>()).addLast(permit);
+        dispatch();
+        return permit;
+    }
+
+    private synchronized void release(Permit permit) {
+        if (permit.closed) {
+            return;
+        }
+        permit.closed = true;
+        if (permit.granted.getCount() > 0) {
+            waiting.computeIfPresent(permit.stack, (_, queue) -> {
+                queue.remove(permit);
+                return queue.isEmpty() ? null : queue;
+            });
+            return;
+        }
+        total--;
+        held.computeIfPresent(permit.stack, (_, count) -> count == 1 ? null : count - 1);
+        dispatch();
+    }
+
+    private void dispatch() {
+        while (!waiting.isEmpty()) {
+            var next = waiting.entrySet().stream()
+                    .min(Comparator.comparingInt(entry -> heldBy(entry.getKey())))
+                    .orElseThrow();
+            var stack = next.getKey();
+            var queue = next.getValue();
+            if (!admits(stack)) {
+                return;
+            }
+            grant(queue.removeFirst());
+            waiting.remove(stack);
+            if (!queue.isEmpty()) {
+                waiting.putLast(stack, queue);
+            }
+        }
+    }
+
+    private boolean admits(String stack) {
+        return total < limit || (heldBy(stack) < share && total < 2 * limit);
+    }
+
+    private int heldBy(String stack) {
+        return held.getOrDefault(stack, 0);
+    }
+
+    private void grant(Permit permit) {
+        total++;
+        held.merge(permit.stack, 1, Integer::sum);
+        permit.granted.countDown();
+    }
+}
