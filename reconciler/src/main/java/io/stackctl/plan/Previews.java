@@ -12,6 +12,7 @@ import io.stackctl.schedule.Group;
 import io.stackctl.schedule.NodeLoads;
 import io.stackctl.schedule.Placements;
 import io.stackctl.schedule.Scheduler;
+import io.stackctl.spec.Colocation;
 import io.stackctl.spec.Rollout;
 import io.stackctl.volume.VolumeMount;
 import io.stackctl.volume.VolumeReasons;
@@ -74,7 +75,7 @@ final class Previews {
         var withVolumes = new ArrayList<PlannedService>();
         for (var planned : draft.planned) {
             if (planned.moves()
-                    && VolumeMount.any(planned.spec())
+                    && (VolumeMount.any(planned.spec()) || Colocation.any(planned.spec()))
                     && !planned.spec().mode().onEachNode()) {
                 withVolumes.add(planned);
             } else if (planned.moves()) {

@@ -18,6 +18,9 @@ final class ServiceChecks {
             if (draft.refusals.isEmpty()) {
                 VolumeCheck.check(draft, after);
             }
+            if (draft.refusals.isEmpty()) {
+                ColocationCheck.check(draft, after);
+            }
         }
     }
 }

@@ -113,6 +113,25 @@ public final class SpecPolicy {
         return refused(new ExpandedMounts(service, permitted, this::allows).of(written, expanded, existing));
     }
 
+    /** Returns the violations that a task would gain from the tasks on its node, which may be newer than the check of its spec. */
+    public List<Violation> checkJoined(ServiceSpec spec, List<ServiceSpec> onNode) {
+        return refused(JoinedAccess.of(
+                spec,
+                onNode,
+                other -> Stream.concat(
+                                HostAccess.of(other).stream(),
+                                other.networks().stream()
+                                        .filter(attachment ->
+                                                attachment.network().equals("host"))
+                                        .map(_ -> Violation.ofService(
+                                                other.name(),
+                                                "networks",
+                                                "host",
+                                                Permission.Kind.NAMESPACE,
+                                                "network:host")))
+                        .toList()));
+    }
+
     /** Returns one violation for each service that the deploy role may have deployed and that would be refused now. */
     public static List<Violation> ofRunningServices(ClusterState state, int limit) {
         return RunningViolations.of(state).limit(limit).toList();
@@ -167,6 +186,13 @@ public final class SpecPolicy {
     }
 
     private static List<Violation> violations(Ownership before, Ownership ownership, ServiceSpec spec) {
+        var joined = JoinedAccess.of(
+                spec, JoinedAccess.ofStack(ownership.state(), spec), other -> direct(before, ownership, other));
+        return Stream.concat(direct(before, ownership, spec).stream(), joined.stream())
+                .toList();
+    }
+
+    private static List<Violation> direct(Ownership before, Ownership ownership, ServiceSpec spec) {
         return Stream.concat(HostAccess.of(spec).stream(), OutsideObjects.of(before, ownership, spec).stream())
                 .toList();
     }

@@ -14,6 +14,7 @@ import io.stackctl.cluster.TaskId;
 import io.stackctl.schedule.Constraints;
 import io.stackctl.schedule.Place;
 import io.stackctl.spec.AnonymousVolumes;
+import io.stackctl.spec.Colocation;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.Rollout;
 import java.util.List;
@@ -21,9 +22,9 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Replaces tasks that cannot stay on their node because it is down, is drained, no longer meets the constraints, or is
- * being rebalanced. The old task stays wanted until its replacement can take over, so a task that fits nowhere else is
- * kept.
+ * Replaces tasks that cannot stay on their node because it is down, is drained, no longer meets the constraints, is
+ * being rebalanced, or is not the node of their group. The old task stays wanted until its replacement can take over, so a
+ * task that fits nowhere else is kept.
  */
 final class Evacuator implements Stage {
     @Override
@@ -38,7 +39,7 @@ final class Evacuator implements Stage {
                 // Every tick checks every task, so compile the constraints once per service.
                 var constraints = draft.spec(service).placement().constraints();
                 var allowed = Constraints.all(constraints);
-                boolean settled = draft.steady() && constraints.isEmpty();
+                boolean settled = draft.steady() && constraints.isEmpty() && !Colocation.any(draft.spec(service));
                 var moves = new MoveLimiter(draft, service);
                 draft.roster(service)
                         .places()
@@ -69,7 +70,7 @@ final class Evacuator implements Stage {
         draft.put(task.reporting(task.status().moved(Phase.ORPHANED, draft.now(), why)));
     }
 
-    /** {@code settled} is true if no node is down or drained and the service has no constraints. */
+    /** {@code settled} is true if no node is down or drained and the service has no constraints or group. */
     private static void replace(
             Draft draft, Service service, Predicate<Node> allowed, boolean settled, MoveLimiter moves, Place place) {
         if (!(place.slot() instanceof Slot.Replica)) {
@@ -79,7 +80,9 @@ final class Evacuator implements Stage {
         if (staying.size() == 1
                 && (!settled || staying.getFirst().moving() || stranded(draft, service, staying.getFirst()))) {
             var old = staying.getFirst();
-            if (old.alive() && !Retry.elsewhere(draft.spec(service).restart(), old)) {
+            if (old.alive()
+                    && !Retry.elsewhere(draft.spec(service).restart(), old)
+                    && !followsGroup(draft, service, old)) {
                 end(draft, service, allowed, old);
             } else if (old.alive() && mustMove(draft, service, allowed, old) && moves.begin(old)) {
                 var notBefore = old.notBefore().isAfter(draft.now()) ? old.notBefore() : draft.now();
@@ -137,9 +140,15 @@ final class Evacuator implements Stage {
         return task.moving()
                 || stranded(draft, service, task)
                 || !node.get().keepsTasks()
+                || followsGroup(draft, service, task)
                 || (node.get().availability() == Node.Availability.ACTIVE
                         && !allowed.test(node.get())
                         && !OutdatedTasks.is(draft, service, task));
+    }
+
+    /** Such a task is replaced whatever its restart policy, as in an update. An outdated task is left to its update. */
+    private static boolean followsGroup(Draft draft, Service service, Task task) {
+        return draft.volumes().isAwayFromGroup(draft.state(), task) && !OutdatedTasks.is(draft, service, task);
     }
 
     /**

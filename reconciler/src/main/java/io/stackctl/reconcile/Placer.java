@@ -41,9 +41,10 @@ final class Placer implements Stage {
         }
         var loads = NodeLoads.of(draft.state(), draft.now());
         draft.addresses().learn(draft.state(), mayNeedGateways(draft, candidates));
-        // Tasks with data go first: they have the least choice.
+        // Tasks with data or a group go first: they have the least choice.
         var byVolumes = candidates.stream()
-                .collect(Collectors.partitioningBy(candidate -> VolumeMount.any(draft.spec(candidate.task()))));
+                .collect(Collectors.partitioningBy(candidate -> VolumeMount.any(draft.spec(candidate.task()))
+                        || draft.volumes().isGrouped(draft.state(), draft.spec(candidate.service()))));
         byVolumes.getOrDefault(true, List.of()).stream()
                 .sorted(Comparator.comparing(candidate -> draft.spec(candidate.task()), VolumeScheduler.ORDER))
                 .takeWhile(_ -> !draft.full())

@@ -21,6 +21,7 @@ public final class Reconciler {
             new Restarter(),
             new Replicator(),
             new Updater(),
+            new NamespaceJoins(),
             new Allocator(),
             new Starter(),
             new Placer(),

@@ -2,6 +2,7 @@ package io.stackctl.reconcile;
 
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.ServiceId;
+import io.stackctl.spec.Colocation;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.volume.VolumeMount;
@@ -88,9 +89,10 @@ final class Rounds {
     /**
      * Other services rely on these. {@link VolumeLocator} must record a shared volume before any task that uses it is
      * placed. Global tasks get the first choice of a node, and {@link StartOrder} assumes that they have been created.
+     * {@link NamespaceJoins} must see every change of a namespace's owner.
      */
     private static boolean inEveryTick(ServiceSpec spec) {
-        return spec.mode().onEachNode() || VolumeMount.any(spec);
+        return spec.mode().onEachNode() || VolumeMount.any(spec) || Colocation.any(spec);
     }
 
     private static long weight(ServiceSpec spec, int tasks) {

@@ -13,6 +13,7 @@ import io.stackctl.spec.NetworkSpec;
 import io.stackctl.spec.Placement;
 import io.stackctl.spec.Resources;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.SharedNamespaces;
 import io.stackctl.spec.StoredReference;
 import io.stackctl.spec.archive.ArchiveConfigs;
 import java.util.ArrayList;
@@ -94,7 +95,9 @@ public record Demand(
                                 .anyMatch(attachment -> attachment.network().equals(network.name())))
                         .map(Network::id)
                         .toList(),
-                format(spec.container()));
+                SharedNamespaces.of(spec).isEmpty()
+                        ? format(spec.container())
+                        : Math.max(format(spec.container()), SharedNamespaces.FORMAT));
     }
 
     private static int format(ContainerSpec container) {

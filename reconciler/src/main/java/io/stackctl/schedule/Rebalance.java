@@ -8,6 +8,7 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
 import io.stackctl.spec.AnonymousVolumes;
+import io.stackctl.spec.Colocation;
 import io.stackctl.spec.DataDirectory;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.MountSpec;
@@ -66,7 +67,10 @@ public final class Rebalance {
         if (service.progress() instanceof Progress.Rolling || service.progress() instanceof Progress.Paused) {
             return Optional.of("it is being updated");
         }
-        return volumeOfNode(spec).map(name -> "its volume " + name + " is local to the node and would not move");
+        return volumeOfNode(spec)
+                .map(name -> "its volume " + name + " is local to the node and would not move")
+                .or(() -> Optional.of("it shares its node with " + String.join(", ", Colocation.peers(spec)))
+                        .filter(_ -> Colocation.any(spec)));
     }
 
     private static Optional<String> volumeOfNode(ServiceSpec spec) {

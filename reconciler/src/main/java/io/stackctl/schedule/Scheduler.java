@@ -4,6 +4,8 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskKey;
+import io.stackctl.spec.Immutable;
+import io.stackctl.spec.Resources;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -43,6 +45,24 @@ public final class Scheduler {
                                 .and(load -> eligible.test(load.node().id())))
                 .take(demand)
                 .map(candidate -> candidate.node().id());
+    }
+
+    /** Whether the node can run each of the specs, and has room for the given numbers of their tasks at once. */
+    public static boolean fitTogether(NodeLoads loads, SortedMap<SpecKey, Integer> tasks, NodeId node) {
+        double nanoCpus = 0;
+        double memoryBytes = 0;
+        for (var entry : tasks.entrySet()) {
+            var demand = loads.demand(entry.getKey());
+            if (loads.candidate(node, entry.getKey())
+                    .filter(candidate -> Filters.pass(demand, candidate))
+                    .isEmpty()) {
+                return false;
+            }
+            nanoCpus += (double) demand.reservation().nanoCpus() * entry.getValue();
+            memoryBytes += (double) demand.reservation().memoryBytes() * entry.getValue();
+        }
+        var total = new Resources.Reservation((long) nanoCpus, (long) memoryBytes, Immutable.emptyMap());
+        return loads.node(node).filter(load -> load.has(total)).isPresent();
     }
 
     /** Explains why a task fits on no node, or not on the given one, in Docker's words. */

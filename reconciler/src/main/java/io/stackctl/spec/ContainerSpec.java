@@ -110,6 +110,10 @@ public record ContainerSpec(
         return copy(copy -> copy.privileges = other);
     }
 
+    public ContainerSpec withAccess(NodeAccess other) {
+        return copy(copy -> copy.access = other);
+    }
+
     public ContainerSpec withHealthcheck(Healthcheck other) {
         return copy(copy -> copy.healthcheck = Optional.of(other));
     }

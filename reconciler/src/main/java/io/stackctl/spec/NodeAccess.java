@@ -63,4 +63,8 @@ public record NodeAccess(
             Optional<String> runtime) {
         this(devices, deviceRules, sharedMemoryBytes, namespaces, cgroupParent, runtime, List.of());
     }
+
+    public NodeAccess with(Namespaces others) {
+        return new NodeAccess(devices, deviceRules, sharedMemoryBytes, others, cgroupParent, runtime, deviceRequests);
+    }
 }

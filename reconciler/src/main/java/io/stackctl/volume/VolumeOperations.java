@@ -40,9 +40,11 @@ public final class VolumeOperations {
 
     private VolumeOperations() {}
 
-    /** The volume and all that must move with it, because a task on the node mounts them together. Sorted by name. */
+    /** The volume and all that must move with it, because one task or one group of services on the node mounts them. Sorted by name. */
     public static List<LocalVolume> group(ClusterState state, String name, NodeId from) {
         var users = VolumeUsers.of(state);
+        var index = new VolumeIndex(state);
+        var groups = new GroupAffinity(index);
         var found = new TreeMap<String, LocalVolume>();
         var open = new ArrayDeque<>(List.of(name));
         while (!open.isEmpty()) {
@@ -60,6 +62,14 @@ public final class VolumeOperations {
             users.pinned(volume.get().name())
                     .filter(user -> VolumeMount.isOneOff(user.spec()))
                     .flatMap(user -> VolumeMount.of(user.spec()).stream())
+                    .filter(VolumeMount::pins)
+                    .forEach(mount -> open.add(mount.name()));
+            // A group that is apart already is brought together by moving its members one by one.
+            users.pinned(volume.get().name())
+                    .flatMap(user -> groups.of(state, user.spec()).stream())
+                    .flatMap(located -> located.group().members().stream())
+                    .filter(ServiceGroup.Member::follows)
+                    .flatMap(member -> VolumeMount.of(member.spec()).stream())
                     .filter(VolumeMount::pins)
                     .forEach(mount -> open.add(mount.name()));
         }

@@ -5,19 +5,25 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Task;
 import io.stackctl.schedule.NodeLoads;
 import io.stackctl.schedule.Scheduler;
+import io.stackctl.spec.Colocation;
+import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Mode;
+import io.stackctl.spec.RunOnce;
 import io.stackctl.spec.ServiceSpec;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
 
 /**
- * Places tasks that mount node-local volumes, one at a time, because each placement narrows the choice for the next.
+ * Places tasks that mount node-local volumes or must share a node with other services. It places one at a time, because
+ * each placement narrows the choice for the next. A task's own data takes precedence over its group.
  * An instance serves one tick or one plan: it indexes the services of the state that it was created for.
  */
 public final class VolumeScheduler {
@@ -39,9 +45,43 @@ public final class VolumeScheduler {
     }
 
     private final VolumeIndex index;
+    private final GroupAffinity groups;
 
     public VolumeScheduler(ClusterState state) {
         this.index = new VolumeIndex(state);
+        this.groups = new GroupAffinity(index);
+    }
+
+    /** The service of that name, unless it is being removed. */
+    public Optional<Service> service(String name) {
+        return index.service(name);
+    }
+
+    /** Whether the tasks of a service with this spec are placed together with other services. */
+    public boolean isGrouped(ClusterState state, ServiceSpec spec) {
+        return (Colocation.any(spec) || RunOnce.source(spec).isPresent())
+                && ServiceGroup.of(state, index, spec).isPresent();
+    }
+
+    /** Whether the task has to move to the node of its service's group. It never has to leave its data for that. */
+    public boolean isAwayFromGroup(ClusterState state, Task task) {
+        var spec = current(state, task.spec());
+        return Colocation.any(spec) && groups.isAway(state, spec, task);
+    }
+
+    /** Why the service's group cannot run on one node; empty if it can. */
+    public Optional<String> whyGroupApart(ClusterState state, ServiceSpec spec) {
+        return groups.whyApart(state, spec, false);
+    }
+
+    /** The same for the services that share namespaces with the service. */
+    public Optional<String> whyNamespacesApart(ClusterState state, ServiceSpec spec) {
+        return groups.whyApart(state, spec, true);
+    }
+
+    /** A task of an earlier spec belongs to the group that its service is in now. */
+    private static ServiceSpec current(ClusterState state, SpecKey key) {
+        return state.spec(state.services().get(key.service()).map(Service::spec).orElse(key));
     }
 
     public VolumeAffinity.Nodes allowed(ClusterState state, ServiceSpec spec, Slot slot) {
@@ -55,7 +95,7 @@ public final class VolumeScheduler {
         }
         return allowed(state, spec, slot) instanceof VolumeAffinity.Nodes.Only(var nodes, var _) && nodes.size() == 1
                 ? Optional.of(nodes.first())
-                : Optional.empty();
+                : groups.of(state, spec).flatMap(GroupAffinity::node);
     }
 
     /** Chooses the node of the slot's task, and adds the task to the loads. */
@@ -65,6 +105,21 @@ public final class VolumeScheduler {
         var obstacle = transfer(state, spec, slot, allowed).or(() -> tooMany(state, spec, slot));
         if (obstacle.isPresent()) {
             return new Decision.Waiting(obstacle.get());
+        }
+        var group = groups.of(state, current(state, key));
+        var shared = group.map(located -> groups.nodes(loads, located)).flatMap(nodes -> withData(nodes, allowed));
+        if (shared.isPresent()) {
+            var chosen = Scheduler.placeOne(
+                            loads, key, id -> shared.get().contains(id) && !hasOldCopy(state, spec, slot, id))
+                    .or(() -> Scheduler.placeOne(loads, key, id -> shared.get().contains(id)));
+            if (chosen.isPresent()) {
+                groups.placed(group.orElseThrow(), chosen.get());
+                return new Decision.Placed(chosen.get(), records(state, spec, slot, chosen.get()));
+            }
+            return new Decision.Waiting(
+                    allowed instanceof VolumeAffinity.Nodes.Only
+                            ? whyNot(state, loads, key, slot, allowed)
+                            : groups.whyNot(state, loads, key, group.orElseThrow()));
         }
         var node = switch (allowed) {
             case VolumeAffinity.Nodes.Any _ ->
@@ -79,6 +134,19 @@ public final class VolumeScheduler {
         };
         return node.<Decision>map(id -> new Decision.Placed(id, records(state, spec, slot, id)))
                 .orElseGet(() -> new Decision.Waiting(whyNot(state, loads, key, slot, allowed)));
+    }
+
+    /** Those of a group's nodes that the task's volumes allow; empty if its data is elsewhere. */
+    private static Optional<SortedSet<NodeId>> withData(SortedSet<NodeId> group, VolumeAffinity.Nodes allowed) {
+        return switch (allowed) {
+            case VolumeAffinity.Nodes.Any _, VolumeAffinity.Nodes.Preferred _ -> Optional.of(group);
+            case VolumeAffinity.Nodes.Only(var nodes, var _) ->
+                Optional.of(Immutable.sorted(nodes.stream()
+                                .filter(node -> group.contains(node))
+                                .toList()))
+                        .filter(both -> !both.isEmpty());
+            case VolumeAffinity.Nodes.Split _ -> Optional.empty();
+        };
     }
 
     /** A task that is meant to start with an empty volume avoids the nodes that have outdated data under its name. */

@@ -39,8 +39,12 @@ final class OperatorScenario {
     private OperatorScenario(long seed, Coverage coverage) {
         this.seed = seed;
         boolean thorough = seed % THOROUGH == 0;
-        var invariants = new ArrayList<Invariant>(
-                List.of(new ObjectsConsistent(), new AssignmentsComplete(), new EventuallyConverges(), new WaitsEnd()));
+        var invariants = new ArrayList<Invariant>(List.of(
+                new ObjectsConsistent(),
+                new AssignmentsComplete(),
+                new EventuallyConverges(),
+                new WaitsEnd(),
+                new PlacedTogether()));
         if (thorough) {
             invariants.addAll(List.of(
                     new TaskStateMonotonic(),

@@ -37,6 +37,11 @@ final class OperatorScript {
 
     private final boolean binds;
 
+    /** Draws the services that share a node, so that they do not change the other choices of a seed. */
+    private final SplittableRandom sharing;
+
+    private final boolean groups;
+
     private final Map<String, StackFile> files = new TreeMap<>();
     private final List<OperatorCommand> script = new ArrayList<>();
     private final boolean twoStacks;
@@ -50,6 +55,8 @@ final class OperatorScript {
         volumes = storage.nextInt(3) == 0;
         project = new SplittableRandom(seed * 59 + 11);
         binds = project.nextInt(3) == 0;
+        sharing = new SplittableRandom(seed * 61 + 13);
+        groups = sharing.nextInt(4) == 0;
 
         twoStacks = oneIn(4);
         migrations = oneIn(2);
@@ -182,10 +189,41 @@ final class OperatorScript {
                 service.upload = project.nextInt(3);
             }
         }
+        if (groups) {
+            regroup(services);
+        }
         int password = before == null ? 0 : before.password() + (oneIn(6) ? 1 : 0);
         var file = new StackFile(stack, services, password, (before != null && before.internal()) != oneIn(30));
         files.put(stack, file);
         return file;
+    }
+
+    /** Links and unlinks services. As in a project, each link is mutual, and the owner of a namespace has one replica. */
+    private void regroup(SortedMap<String, ServiceFile> services) {
+        var names = List.copyOf(services.keySet());
+        var first = names.get(sharing.nextInt(names.size()));
+        var second = names.get(sharing.nextInt(names.size()));
+        var service = Objects.requireNonNull(services.get(first));
+        if (sharing.nextInt(6) == 0) {
+            service.peers.clear();
+        } else if (!first.equals(second)) {
+            service.peers.add(second);
+            Objects.requireNonNull(services.get(second)).peers.add(first);
+        }
+        services.forEach((name, file) -> file.peers.removeIf(
+                peer -> !services.containsKey(peer) || !services.get(peer).peers.contains(name)));
+        services.forEach((name, file) -> {
+            var owner = services.get(file.joins);
+            if (owner != null
+                    && file.peers.contains(file.joins)
+                    && file.joins.compareTo(name) < 0
+                    && owner.kind == ServiceFile.Kind.REPLICATED) {
+                owner.replicas = 1;
+                file.dependsOn = file.joins;
+            } else {
+                file.joins = "";
+            }
+        });
     }
 
     private void change(SortedMap<String, ServiceFile> services) {

@@ -49,6 +49,8 @@ final class ReleaseSteps {
             case "project" -> service.project = true;
             case "node" -> service.node = option[1];
             case "start-first" -> service.startFirst = true;
+            case "with" -> service.peers.add(option[1]);
+            case "joins" -> service.joins = option[1];
             case "reserves" -> service.reserves = true;
             case "rolls-back" -> service.rollsBack = true;
             default -> service.kind = ServiceFile.Kind.valueOf(option[0]);

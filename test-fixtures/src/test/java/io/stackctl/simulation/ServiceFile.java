@@ -2,6 +2,7 @@ package io.stackctl.simulation;
 
 import io.stackctl.fixtures.SpecBuilder;
 import io.stackctl.spec.AnonymousVolumes;
+import io.stackctl.spec.Colocation;
 import io.stackctl.spec.Constraint;
 import io.stackctl.spec.ContainerSpec;
 import io.stackctl.spec.DataDirectory;
@@ -15,6 +16,7 @@ import io.stackctl.spec.Rollout;
 import io.stackctl.spec.Schedule;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.ServiceSpec.Dependencies.Condition;
+import io.stackctl.spec.SharedNamespaces;
 import io.stackctl.spec.archive.ArchiveEntry;
 import io.stackctl.spec.archive.Manifest;
 import io.stackctl.wire.ArchiveCodec;
@@ -89,6 +91,12 @@ final class ServiceFile {
     /** The version of a project file that the service binds; 0 for none. */
     int upload;
 
+    /** The services with which it shares a node. */
+    SortedSet<String> peers = new TreeSet<>();
+
+    /** The service whose PID namespace it joins; empty for none. */
+    String joins = "";
+
     ServiceFile copy() {
         var copy = new ServiceFile();
         copy.kind = kind;
@@ -109,6 +117,8 @@ final class ServiceFile {
         copy.project = project;
         copy.node = node;
         copy.upload = upload;
+        copy.peers = new TreeSet<>(peers);
+        copy.joins = joins;
         return copy;
     }
 
@@ -151,6 +161,9 @@ final class ServiceFile {
         }
         var labeled =
                 labelled(spec.withContainer(mounting(spec.container(), stack).withFiles(secrets, configs)), stack);
+        if (!peers.isEmpty()) {
+            labeled = Colocation.with(labeled, peers);
+        }
         return project ? AnonymousVolumes.kept(labeled, AnonymousVolumes.FIRST, List.of()) : labeled;
     }
 
@@ -184,6 +197,9 @@ final class ServiceFile {
     private ContainerSpec mounting(ContainerSpec container, String stack) {
         var mounts = new ArrayList<MountSpec>();
         var containerLabels = new TreeMap<>(container.labels());
+        if (!joins.isEmpty()) {
+            containerLabels.put(SharedNamespaces.Kind.PID.label(), joins);
+        }
         for (var mount : volumes) {
             var name = volume(mount);
             if (name.equals(DATA_DIRECTORY)) {
@@ -280,7 +296,8 @@ final class ServiceFile {
                 + (anonymous ? " anonymous" : "")
                 + (readOnly ? " read-only" : "") + (upload == 0 ? "" : " upload=" + upload)
                 + (project ? " project" : "") + (node.isEmpty() ? "" : " node=" + node)
-                + (startFirst ? " start-first" : "")
+                + peers.stream().map(" with="::concat).collect(Collectors.joining())
+                + (joins.isEmpty() ? "" : " joins=" + joins) + (startFirst ? " start-first" : "")
                 + (rollsBack ? " failure_action=rollback" : "");
     }
 }

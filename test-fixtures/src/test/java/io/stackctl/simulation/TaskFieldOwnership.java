@@ -12,8 +12,8 @@ import java.util.Set;
  * components.
  */
 final class TaskFieldOwnership implements Invariant {
-    private static final Set<String> CREATE =
-            Set.of("VolumeTransfers", "WriterHandover", "Evacuator", "Restarter", "Replicator", "Updater");
+    private static final Set<String> CREATE = Set.of(
+            "VolumeTransfers", "WriterHandover", "Evacuator", "Restarter", "Replicator", "Updater", "NamespaceJoins");
     private static final Set<String> END = Set.of(
             "VolumeTransfers",
             "WriterHandover",
@@ -21,6 +21,7 @@ final class TaskFieldOwnership implements Invariant {
             "Restarter",
             "Replicator",
             "Updater",
+            "NamespaceJoins",
             "Starter",
             "Router");
     private static final Set<String> ROUTE = Set.of(
@@ -30,6 +31,7 @@ final class TaskFieldOwnership implements Invariant {
             "Restarter",
             "Replicator",
             "Updater",
+            "NamespaceJoins",
             "Starter",
             "Router");
 

@@ -13,6 +13,7 @@ import io.stackctl.node.agent.task.Contents;
 import io.stackctl.node.agent.task.EngineWatch;
 import io.stackctl.node.agent.task.Inbox.Orders;
 import io.stackctl.node.agent.task.LocalRoutingTracker;
+import io.stackctl.node.agent.task.NamespaceOwners;
 import io.stackctl.node.agent.task.NetworkJoiner;
 import io.stackctl.node.agent.task.Networks;
 import io.stackctl.node.agent.task.NodePublishedPorts;
@@ -116,7 +117,8 @@ public final class Worker implements AutoCloseable {
                 new Semaphore(AgentLimits.STARTS_IN_FLIGHT, true),
                 Files::exists,
                 sockets,
-                volumes));
+                volumes,
+                new NamespaceOwners()));
     }
 
     UsedVolumes volumes() {
@@ -285,6 +287,7 @@ public final class Worker implements AutoCloseable {
         }
         tools.networks().want(picture.networks());
         tools.publications().want(picture);
+        tools.namespaces().follow(picture);
         for (var task : picture.tasks().values()) {
             var running = runners.get(task.key());
             if (running == null) {

@@ -4,7 +4,9 @@ import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.Ipv6Address;
 import io.stackctl.spec.MountSpec;
+import io.stackctl.spec.NodeAccess;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.SharedNamespaces;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -68,6 +70,26 @@ public record ContainerDefinition(
         return new ContainerDefinition(name, task, spec, labels, environment, hostname, mounts, files, other, mountsOf);
     }
 
+    /** Returns a copy that joins other containers' namespaces, given as the engine's modes. */
+    public ContainerDefinition joining(Map<SharedNamespaces.Kind, String> modes) {
+        if (modes.isEmpty()) {
+            return this;
+        }
+        var access = spec.container().access();
+        var own = access.namespaces();
+        var namespaces = new NodeAccess.Namespaces(
+                Optional.ofNullable(modes.get(SharedNamespaces.Kind.PID)).or(own::process),
+                Optional.ofNullable(modes.get(SharedNamespaces.Kind.IPC)).or(own::ipc),
+                own.user(),
+                own.cgroup(),
+                own.uts());
+        var joined = spec.withContainer(spec.container().withAccess(access.with(namespaces)));
+        var network = Optional.ofNullable(modes.get(SharedNamespaces.Kind.NETWORK))
+                .<Networking>map(Networking.Predefined::new);
+        return new ContainerDefinition(
+                name, task, joined, labels, environment, hostname, mounts, files, network.orElse(networking), mountsOf);
+    }
+
     /** A host file that is mounted at {@code target} in the container. */
     public record FileBind(Path source, String target, boolean readOnly) {
         public FileBind(Path source, String target) {
@@ -87,7 +109,7 @@ public record ContainerDefinition(
             }
         }
 
-        /** A predefined engine network: {@code host}, {@code none} or {@code bridge}. */
+        /** A predefined engine network: {@code host}, {@code none} or {@code bridge}; or {@code container:ID} for that container's network. */
         record Predefined(String mode) implements Networking {}
     }
 

@@ -111,6 +111,9 @@ public final class AgentLimits {
     /** How often a task checks again for a volume that has disappeared. */
     public static final Duration VOLUME_POLL = Duration.ofSeconds(1);
 
+    /** How often a task checks whether the container whose namespaces it joins has started. */
+    public static final Duration NAMESPACE_POLL = Duration.ofMillis(250);
+
     /** Delay before the second attempt to open a session. It doubles with each further attempt. */
     public static final Duration RECONNECT_FIRST = Duration.ofMillis(100);
 

@@ -16,6 +16,7 @@ import io.stackctl.node.agent.lease.Leases;
 import io.stackctl.node.agent.process.OpenPorts;
 import io.stackctl.node.agent.task.Contents;
 import io.stackctl.node.agent.task.LocalRoutingTracker;
+import io.stackctl.node.agent.task.NamespaceOwners;
 import io.stackctl.node.agent.task.NetworkJoiner;
 import io.stackctl.node.agent.task.Networks;
 import io.stackctl.node.agent.task.NodePublishedPorts;
@@ -132,7 +133,8 @@ public final class WorkerFixture implements AutoCloseable {
                 new Semaphore(AgentLimits.STARTS_IN_FLIGHT),
                 path -> !missingPaths.contains(path),
                 TaskSockets.UNCHANGED,
-                UsedVolumes.NONE);
+                UsedVolumes.NONE,
+                new NamespaceOwners());
     }
 
     /** Simulates a daemon restart, which loses all in-memory state. */

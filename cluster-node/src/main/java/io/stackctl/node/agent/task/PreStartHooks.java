@@ -86,7 +86,11 @@ final class PreStartHooks {
             }
             networks.add(network.get());
         }
-        var definition = definition(task, main, index, networks);
+        var modes = tools.namespaces().modes(tools.runtime(), task);
+        if (modes.isEmpty()) {
+            return Optional.of(NamespaceOwners.WAIT);
+        }
+        var definition = definition(task, main, index, networks).joining(modes.get());
         tools.starts().acquire();
         try {
             tools.runtime().start(tools.runtime().create(definition).container());

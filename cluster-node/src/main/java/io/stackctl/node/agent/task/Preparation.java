@@ -1,5 +1,6 @@
 package io.stackctl.node.agent.task;
 
+import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.TaskAddress;
 import io.stackctl.node.docker.ContainerDefinition.FileBind;
@@ -11,12 +12,14 @@ import io.stackctl.node.docker.image.Images;
 import io.stackctl.node.docker.mount.SecretFiles.Placed;
 import io.stackctl.spec.ContainerSpec.PullPolicy;
 import io.stackctl.spec.NetworkAttachment;
+import io.stackctl.spec.SharedNamespaces;
 import io.stackctl.spec.StoredReference;
 import io.stackctl.view.AssignedFile;
 import io.stackctl.view.NetworkAssignment;
 import io.stackctl.view.TaskAssignment;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Prepares a task's networks, image and files, and creates its container. Every step is idempotent. */
@@ -63,16 +66,33 @@ final class Preparation {
         if (!imageReady(task, policy)) {
             return new Progress.Waits("pulling image " + container.image());
         }
-        var resolvConf =
-                ContainerDefinitions.resolvConf(task, networks, tools.runtime().resolverDefaults());
+        boolean early = task.desired() == Desired.READY
+                && !SharedNamespaces.of(task.spec()).isEmpty();
+        var modes = tools.namespaces().modes(tools.runtime(), task);
+        if (early || modes.isEmpty()) {
+            return new Progress.Waits(NamespaceOwners.WAIT);
+        }
+        var resolvConf = resolvConf(task, networks);
         var files = owners(tools, task).of(task.files());
         var template = new TaskTemplate(task, tools.owner().node(), tools.runtime()::describe);
         var contents = new TaskFiles(task, template, tools.contents()::find);
         var placed = tools.files().place(task.key().task().value(), files, resolvConf, contents::content);
         return switch (placed) {
             case Placed.Missing(var file) -> new Progress.Waits("waiting for the content of " + describe(file));
-            case Placed.Ready(var binds) -> new Progress.Made(create(task, networks, binds, template));
+            case Placed.Ready(var binds) -> new Progress.Made(create(task, networks, binds, template, modes.get()));
         };
+    }
+
+    /** A task in another task's network namespace resolves names as that task does. */
+    private Optional<String> resolvConf(TaskAssignment task, List<NetworkAssignment> own) throws RuntimeFailure {
+        var owner =
+                tools.namespaces().owner(task, SharedNamespaces.Kind.NETWORK).orElse(task);
+        var networks = owner.key().equals(task.key())
+                ? own
+                : owner.addresses().stream()
+                        .flatMap(address -> tools.networks().find(address.network()).stream())
+                        .toList();
+        return ContainerDefinitions.resolvConf(owner, networks, tools.runtime().resolverDefaults());
     }
 
     static FileOwners owners(TaskRunnerContext tools, TaskAssignment task) throws RuntimeFailure {
@@ -140,11 +160,16 @@ final class Preparation {
     }
 
     private Created create(
-            TaskAssignment task, List<NetworkAssignment> networks, List<FileBind> binds, TaskTemplate template)
+            TaskAssignment task,
+            List<NetworkAssignment> networks,
+            List<FileBind> binds,
+            TaskTemplate template,
+            Map<SharedNamespaces.Kind, String> modes)
             throws RuntimeFailure, InterruptedException {
         var anonymous = new AnonymousMounts(tools, task);
         var order = anonymous.inherit(tools.sockets()
-                .redirect(ContainerDefinitions.of(anonymous.task(), tools.owner(), networks, binds, template)));
+                .redirect(ContainerDefinitions.of(anonymous.task(), tools.owner(), networks, binds, template)
+                        .joining(modes)));
         var complaint = MountRules.complaint(order.mounts());
         if (complaint.isPresent()) {
             throw new RuntimeFailure(Kind.REFUSED, complaint.get());

@@ -39,6 +39,12 @@ record ScopeCheck(TaskRunnerContext tools, TaskAssignment task) {
         var policy = policy();
         if (policy.isPresent()) {
             mounts(policy.get());
+            var joined =
+                    policy.get().checkJoined(task.spec(), tools.namespaces().specs());
+            if (!joined.isEmpty()) {
+                throw new RuntimeFailure(
+                        Kind.REFUSED, REFUSED + joined.getFirst().text());
+            }
         }
     }
 

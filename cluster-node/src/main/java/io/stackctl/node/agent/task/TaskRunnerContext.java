@@ -41,7 +41,8 @@ public record TaskRunnerContext(
         Semaphore starts,
         Predicate<Path> onDisk,
         TaskSockets sockets,
-        UsedVolumes volumes) {
+        UsedVolumes volumes,
+        NamespaceOwners namespaces) {
     /** The retry policy for engine calls. */
     public record Retry(int tries, Duration first, Duration longest) {
         public static final Retry USUAL =

@@ -1,0 +1,78 @@
+package io.stackctl.plan;
+
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.plan.Refusal.Unplaceable;
+import io.stackctl.spec.Colocation;
+import io.stackctl.spec.Mode;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.SharedNamespaces;
+import io.stackctl.volume.VolumeScheduler;
+import java.util.List;
+import java.util.Optional;
+
+/** Reports services that need the same node and cannot get it. Only those that share namespaces could not even start. */
+final class ColocationCheck {
+    private ColocationCheck() {}
+
+    /** {@code planned}: the state with the plan's changes. */
+    static void check(PlanDraft draft, ClusterState planned) {
+        var changed = draft.planned.stream()
+                .filter(PlannedService::moves)
+                .map(PlannedService::spec)
+                .toList();
+        var joiners = Owners.services(planned)
+                .filter(service -> draft.owns(service.stack()))
+                .map(planned::spec)
+                .filter(spec -> !SharedNamespaces.of(spec).isEmpty())
+                .filter(spec ->
+                        changed.stream().anyMatch(other -> other.equals(spec) || SharedNamespaces.joins(spec, other)))
+                .toList();
+        if (joiners.isEmpty()) {
+            return;
+        }
+        var after = VolumeCheck.withoutPruned(draft, planned);
+        var scheduler = new VolumeScheduler(after);
+        for (var spec : joiners) {
+            int wanted = TaskCounts.wanted(after, spec);
+            if (wanted > 0 && scheduler.service(spec.name()).isPresent()) {
+                SharedNamespaces.owners(spec).stream()
+                        .flatMap(name -> scheduler.service(name).stream())
+                        .flatMap(owner -> unfit(spec, after.spec(owner)).stream())
+                        .findFirst()
+                        .or(() -> scheduler.whyNamespacesApart(after, spec))
+                        .ifPresent(reason -> draft.refusals.add(new Unplaceable(
+                                spec.name(), 0, wanted, List.of(new Unplaceable.NodeReason("all nodes", reason)))));
+            }
+        }
+    }
+
+    private static Optional<String> unfit(ServiceSpec spec, ServiceSpec owner) {
+        var joins = "it joins the namespaces of " + owner.name() + ", which ";
+        return switch (owner.mode()) {
+            case Mode.Global _ -> Optional.empty();
+            case Mode.Replicated _
+            when spec.mode().onEachNode() -> Optional.of(joins + "does not run on every node; make both global");
+            case Mode.Replicated(int replicas) ->
+                Optional.of(joins + "has " + replicas + " replicas; run one, or make both services global")
+                        .filter(_ -> replicas > 1);
+            case Mode.ReplicatedJob _, Mode.GlobalJob _ ->
+                Optional.of(joins + "is a job; join a service that keeps running");
+        };
+    }
+
+    static List<String> warnings(PlanDraft draft, ClusterState planned) {
+        var grouped = draft.planned.stream()
+                .map(PlannedService::spec)
+                .filter(Colocation::any)
+                .toList();
+        if (grouped.isEmpty()) {
+            return List.of();
+        }
+        var after = VolumeCheck.withoutPruned(draft, planned);
+        var scheduler = new VolumeScheduler(after);
+        return grouped.stream()
+                .flatMap(spec -> scheduler.whyGroupApart(after, spec).stream())
+                .distinct()
+                .toList();
+    }
+}

@@ -1,0 +1,65 @@
+package io.stackctl.plan;
+
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.spec.Colocation;
+import io.stackctl.spec.SharedNamespaces;
+import io.stackctl.volume.VolumeScheduler;
+import java.util.Optional;
+
+/**
+ * Makes a deploy replace the tasks that must follow another service: to its node, or into its new container. The
+ * reconciler would replace them anyway, but only an update appears in the plan, is monitored, and is waited for.
+ */
+final class ColocationPlanner {
+    private ColocationPlanner() {}
+
+    /** Call after all services have been planned. */
+    static void plan(PlanDraft draft, ServicePlanner services) {
+        if (!draft.refusals.isEmpty() || draft.planned.stream().noneMatch(planned -> Colocation.any(planned.spec()))) {
+            return;
+        }
+        var after = VolumeCheck.withoutPruned(draft, draft.state().with(draft.changes));
+        var scheduler = new VolumeScheduler(after);
+        // A service that is replaced takes along those that join it, so each round can add another.
+        for (int round = 0; round < draft.planned.size(); round++) {
+            var follower = follower(draft, after, scheduler);
+            if (follower.isEmpty()) {
+                return;
+            }
+            replaceTasks(draft, services, follower.get());
+        }
+    }
+
+    private static Optional<PlannedService> follower(PlanDraft draft, ClusterState after, VolumeScheduler scheduler) {
+        return draft.planned.stream()
+                .filter(planned -> planned.before().isPresent() && !planned.replacesTasks())
+                .filter(planned ->
+                        Colocation.any(planned.spec()) && !planned.spec().mode().job())
+                .filter(planned -> draft.spec().services().stream()
+                        .anyMatch(inFile -> inFile.name().equals(planned.spec().name())))
+                .filter(planned -> TaskCounts.live(after, planned.after())
+                        .anyMatch(task -> losesOwner(draft, planned) || scheduler.isAwayFromGroup(after, task)))
+                .findFirst();
+    }
+
+    private static boolean losesOwner(PlanDraft draft, PlannedService planned) {
+        return draft.planned.stream()
+                .anyMatch(owner -> owner.replacesTasks() && SharedNamespaces.joins(planned.spec(), owner.spec()));
+    }
+
+    private static void replaceTasks(PlanDraft draft, ServicePlanner services, PlannedService planned) {
+        var live = planned.before().orElseThrow();
+        draft.planned.remove(planned);
+        draft.steps.removeIf(step -> step.subject().equals(Subject.of(live)));
+        draft.changes.removeIf(change -> switch (change) {
+            case Change.PutService(var service) -> service.id().equals(live.id());
+            case Change.PutSpec(var key, var _) -> key.service().equals(live.id());
+            default -> false;
+        });
+        services.compare(
+                live,
+                planned.liveSpec().orElseThrow(),
+                planned.spec().withForceUpdate(planned.spec().forceUpdate() + 1));
+    }
+}

@@ -1,0 +1,118 @@
+package io.stackctl.reconcile;
+
+import io.stackctl.cluster.Desired;
+import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Progress;
+import io.stackctl.cluster.Service;
+import io.stackctl.cluster.Task;
+import io.stackctl.spec.Colocation;
+import io.stackctl.spec.SharedNamespaces;
+import java.util.List;
+import java.util.Optional;
+
+/*
+ * A task may start, and keep running, only while each owner of its namespaces has exactly one started task on its node.
+ * The owner's next task is started by a later stage, so this stage sees every change of owner as a moment with none or two,
+ * and no task has to record which container it joined.
+ */
+/** Replaces a task when the container whose namespaces it joined is stopped or replaced, whatever its restart policy. */
+final class NamespaceJoins implements Stage {
+    private static final String WAIT = "waiting to join the namespaces of ";
+
+    @Override
+    public void run(Draft draft) {
+        for (var service : draft.services()) {
+            if (service.removing()) {
+                continue;
+            }
+            if (Colocation.any(draft.spec(service))) {
+                // Its node depends on the tasks of other services.
+                draft.keepAwake(service);
+            }
+            // A job must not run twice.
+            if (!draft.spec(service).mode().job()) {
+                for (var place : draft.roster(service).places()) {
+                    Replacement.suspend(draft, service, place, task -> lostOwner(draft, service, task));
+                }
+            }
+        }
+    }
+
+    private static boolean lostOwner(Draft draft, Service service, Task task) {
+        if (task.desired() == Desired.READY
+                || SharedNamespaces.of(draft.spec(task)).isEmpty()) {
+            return false;
+        }
+        draft.keepAwake(service);
+        // The tasks of a lost node are replaced, or left to finish, as their restart policy says.
+        return !draft.lost(task.node())
+                && SharedNamespaces.owners(draft.spec(task)).stream()
+                        .anyMatch(name -> owner(draft, task, name)
+                                .filter(owner -> started(draft, owner, task).size() == 1)
+                                .isEmpty());
+    }
+
+    /** Why the task may not start yet; empty if it may. */
+    static Optional<String> obstacle(Draft draft, Task task) {
+        return awaited(draft, task).map(name -> WAIT + name + ", which needs one running task on this node");
+    }
+
+    /** Whether the task waits for an owner. */
+    static boolean waits(Task task) {
+        return task.waiting().filter(why -> why.startsWith(WAIT)).isPresent();
+    }
+
+    /** Whether the owner that the task waits for is still rolling out, or has come up since the last check. */
+    static boolean ownerMayComeUp(Draft draft, Task task) {
+        return awaited(draft, task)
+                .map(name -> owner(draft, task, name)
+                        .filter(owner -> owner.progress() instanceof Progress.Rolling
+                                // Otherwise two services that join each other would wait forever.
+                                && SharedNamespaces.of(draft.spec(owner)).isEmpty())
+                        .isPresent())
+                .orElse(true);
+    }
+
+    private static Optional<String> awaited(Draft draft, Task task) {
+        return SharedNamespaces.owners(draft.spec(task)).stream()
+                .filter(name -> owner(draft, task, name)
+                        .filter(owner -> isJoinable(draft, owner, task))
+                        .isEmpty())
+                .findFirst();
+    }
+
+    /** An owner that an update is about to replace is not joined, so that the task starts only once. */
+    private static boolean isJoinable(Draft draft, Service owner, Task task) {
+        var started = started(draft, owner, task);
+        if (started.size() != 1) {
+            return false;
+        }
+        var current = started.getFirst();
+        boolean replaced = owner.progress() instanceof Progress.Rolling
+                && draft.roster(owner)
+                        .place(current.slot())
+                        .filter(place -> place.staying().size() > 1)
+                        .isPresent();
+        return current.staying() && current.phase().compareTo(Phase.STARTING) >= 0 && !replaced;
+    }
+
+    private static Optional<Service> owner(Draft draft, Task task, String name) {
+        return draft.volumes()
+                .service(name)
+                .flatMap(owner -> draft.state()
+                        .services()
+                        .get(owner.id())
+                        .filter(current -> SharedNamespaces.joins(draft.spec(task), draft.spec(current))));
+    }
+
+    /** The owner's tasks on the task's node that were allowed to run, and were not told to stop. */
+    private static List<Task> started(Draft draft, Service owner, Task task) {
+        return draft.state()
+                .tasks()
+                .of(owner.id())
+                .values()
+                .filter(other -> other.alive() && other.wanted() && other.desired() != Desired.READY)
+                .filter(other -> other.node().isPresent() && other.node().equals(task.node()))
+                .toList();
+    }
+}

@@ -1,0 +1,76 @@
+package io.stackctl.spec;
+
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** The services of its stack with which a service must share a node. A service label lists them, so a change replaces no task. */
+public final class Colocation {
+    /** The service label. Its value is a comma-separated list of names within the stack. */
+    public static final String LABEL = "io.stackctl.colocate";
+
+    /** Paths that describe the node on which they are read, or are the same on all nodes. */
+    private static final List<String> ON_EVERY_NODE = List.of(
+            "/etc/localtime",
+            "/etc/timezone",
+            "/etc/machine-id",
+            "/etc/ssl/certs",
+            "/lib/modules",
+            "/proc",
+            "/sys",
+            "/usr/share/zoneinfo",
+            "/var/lib/docker/containers");
+
+    private Colocation() {}
+
+    /** Whether the service has peers. Cheaper than {@link #peers}. */
+    public static boolean any(ServiceSpec spec) {
+        return !spec.labels().getOrDefault(LABEL, "").isEmpty()
+                || !SharedNamespaces.of(spec).isEmpty();
+    }
+
+    /** The listed services and the owners of joined namespaces, by their names in the cluster. */
+    public static SortedSet<String> peers(ServiceSpec spec) {
+        var peers = SharedNamespaces.owners(spec);
+        Namespace.of(spec)
+                .ifPresent(stack -> Arrays.stream(
+                                spec.labels().getOrDefault(LABEL, "").split(",", -1))
+                        .map(String::strip)
+                        .filter(name -> !name.isEmpty())
+                        .forEach(name -> peers.add(stack + "_" + name)));
+        peers.remove(spec.name());
+        return peers;
+    }
+
+    /** Returns the spec with exactly these peers, given by their names within the stack. */
+    public static ServiceSpec with(ServiceSpec spec, Collection<String> peers) {
+        var labels = new TreeMap<>(spec.labels());
+        labels.put(LABEL, String.join(",", new TreeSet<>(peers)));
+        return spec.withLabels(labels);
+    }
+
+    /** The host path behind a bind, or behind a volume that is a bind; empty if the path's contents need not move with a service. */
+    public static Optional<String> hostPath(MountSpec mount) {
+        var path = switch (mount) {
+            case MountSpec.Bind bind -> bind.source();
+            case MountSpec.Volume volume -> boundDevice(volume.maker());
+            case MountSpec.Tmpfs _, MountSpec.NamedPipe _ -> "";
+        };
+        return Optional.of(path)
+                .filter(given -> given.startsWith("/") && !DockerSocket.isEnginePath(given))
+                .map(AnonymousVolumes::clean)
+                .filter(clean -> !(clean.equals("/") && mount.readOnly()))
+                .filter(clean -> ON_EVERY_NODE.stream().noneMatch(common -> (clean + "/").startsWith(common + "/")));
+    }
+
+    private static String boundDevice(MountSpec.Driver driver) {
+        return driver.name().equals(MountSpec.LOCAL)
+                        && driver.options().getOrDefault("o", "").contains("bind")
+                ? driver.options().getOrDefault("device", "")
+                : "";
+    }
+}

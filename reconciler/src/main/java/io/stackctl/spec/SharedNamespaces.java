@@ -1,0 +1,70 @@
+package io.stackctl.spec;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * The kernel namespaces that a service's containers take from the container of another service of its stack, the owner.
+ * Container labels declare them, so a change replaces the tasks, and a one-off task inherits them.
+ */
+public final class SharedNamespaces {
+    /** The log format that a daemon must read to join namespaces and to place services together. */
+    public static final int FORMAT = 8;
+
+    private static final String PREFIX = "io.stackctl.join.";
+
+    /** A namespace that can be joined. */
+    public enum Kind {
+        NETWORK,
+        PID,
+        IPC;
+
+        /** The container label whose value is the owner's name within the stack. */
+        public String label() {
+            return PREFIX + name().toLowerCase(Locale.ROOT);
+        }
+
+        /** The compose key. */
+        public String key() {
+            return this == NETWORK ? "network_mode" : name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    private SharedNamespaces() {}
+
+    /** The owner of each joined namespace, by its name in the cluster. A service with networks of its own keeps them. */
+    public static SortedMap<Kind, String> of(ServiceSpec spec) {
+        var labels = spec.container().labels();
+        if (labels.subMap(PREFIX, PREFIX + Character.MAX_VALUE).isEmpty()) {
+            return Immutable.emptyMap();
+        }
+        var owners = new TreeMap<Kind, String>();
+        for (var kind : Kind.values()) {
+            Optional.ofNullable(labels.get(kind.label()))
+                    .filter(_ -> kind != Kind.NETWORK || hasNoNetwork(spec))
+                    .flatMap(owner -> Namespace.of(spec).map(stack -> stack + "_" + owner))
+                    .ifPresent(owner -> owners.put(kind, owner));
+        }
+        return Immutable.sorted((Map<Kind, String>) owners);
+    }
+
+    /** The distinct owners, by their names in the cluster. */
+    public static SortedSet<String> owners(ServiceSpec spec) {
+        return new TreeSet<>(of(spec).values());
+    }
+
+    /** Whether {@code spec} joins a namespace of {@code owner}. The name alone could be that of another stack's service. */
+    public static boolean joins(ServiceSpec spec, ServiceSpec owner) {
+        return of(spec).containsValue(owner.name()) && Namespace.of(spec).equals(Namespace.of(owner));
+    }
+
+    private static boolean hasNoNetwork(ServiceSpec spec) {
+        return spec.networks().stream().map(NetworkAttachment::network).toList().equals(List.of("none"));
+    }
+}

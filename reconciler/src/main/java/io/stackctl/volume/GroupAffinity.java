@@ -1,0 +1,155 @@
+package io.stackctl.volume;
+
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.SpecKey;
+import io.stackctl.cluster.Task;
+import io.stackctl.schedule.NodeLoads;
+import io.stackctl.schedule.Scheduler;
+import io.stackctl.spec.RunOnce;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.volume.GroupLocation.Result;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** Decides which nodes a service's group allows. An instance serves one tick or one plan. */
+final class GroupAffinity {
+    private static final int SERVICES_NAMED = 5;
+
+    /** A group that can run on one node, and where it is. */
+    record Located(ServiceGroup group, Result where) {}
+
+    private final VolumeIndex index;
+
+    /** The node of each group's first task. A plan creates no tasks from which to read it. */
+    private final TreeMap<String, NodeId> chosen = new TreeMap<>();
+
+    private final TreeMap<String, Result> cached = new TreeMap<>();
+    private @Nullable ClusterState cachedFor;
+
+    GroupAffinity(VolumeIndex index) {
+        this.index = index;
+    }
+
+    /** If the whole group cannot run on one node, only the services that share namespaces stay together. */
+    Optional<Located> of(ClusterState state, ServiceSpec spec) {
+        return ServiceGroup.of(state, index, spec)
+                .flatMap(group ->
+                        together(state, group).or(() -> together(state, group.sharingNamespaces(state, index, spec))));
+    }
+
+    private Optional<Located> together(ClusterState state, ServiceGroup group) {
+        if (group.members().size() < 2) {
+            return Optional.empty();
+        }
+        var where = locate(state, group);
+        var first = chosen.get(key(group));
+        if (where instanceof Result.Open && first != null) {
+            where = new Result.On(first, Optional.empty());
+        }
+        return where instanceof Result.Apart ? Optional.empty() : Optional.of(new Located(group, where));
+    }
+
+    @SuppressWarnings("ReferenceEquality") // The cache is valid only for the same state object.
+    private Result locate(ClusterState state, ServiceGroup group) {
+        if (cachedFor != state) {
+            cached.clear();
+            cachedFor = state;
+        }
+        return cached.computeIfAbsent(key(group), _ -> GroupLocation.of(state, index, group));
+    }
+
+    private static String key(ServiceGroup group) {
+        return group.members().stream()
+                .map(member -> member.key() + " " + member.follows())
+                .toList()
+                .toString();
+    }
+
+    /** The nodes for the group's next task. The first task goes where the others will fit too, if there is such a node. */
+    SortedSet<NodeId> nodes(NodeLoads loads, Located located) {
+        if (!(located.where() instanceof Result.Open(var nodes))) {
+            return new TreeSet<>(node(located).stream().toList());
+        }
+        var tasks = new TreeMap<SpecKey, Integer>();
+        located.group().members().stream()
+                .filter(member -> !member.spec().mode().onEachNode())
+                .forEach(member -> tasks.put(member.key(), GroupLocation.replicas(member.spec())));
+        var roomy = new TreeSet<>(nodes);
+        roomy.removeIf(node -> !Scheduler.fitTogether(loads, tasks, node));
+        return roomy.isEmpty() ? nodes : roomy;
+    }
+
+    void placed(Located located, NodeId node) {
+        chosen.putIfAbsent(key(located.group()), node);
+    }
+
+    static Optional<NodeId> node(Located located) {
+        return located.where() instanceof Result.On(var node, var _) ? Optional.of(node) : Optional.empty();
+    }
+
+    /** Whether the task is on a node that it could keep, but its group is on another node or is going to another one. */
+    boolean isAway(ClusterState state, ServiceSpec spec, Task task) {
+        var own = task.node().flatMap(state.nodes()::get).filter(Node::keepsTasks);
+        if (own.isEmpty() || VolumeMount.isOneOff(spec) || !index.stays(spec.name())) {
+            return false;
+        }
+        var nodes = of(state, spec)
+                .map(located -> located.where() instanceof Result.Open(var open)
+                        ? List.copyOf(open)
+                        : node(located).stream().toList())
+                .orElse(List.of());
+        return !nodes.contains(own.get().id())
+                && nodes.stream().flatMap(id -> state.nodes().get(id).stream()).anyMatch(Node::takesNewTasks)
+                && mayLeave(state, spec, task, nodes);
+    }
+
+    /** The task that replaces it would be placed with its data again. */
+    private boolean mayLeave(ClusterState state, ServiceSpec spec, Task task, List<NodeId> targets) {
+        return switch (new VolumeAffinity(state, index, spec, task.slot()).nodes()) {
+            case VolumeAffinity.Nodes.Any _, VolumeAffinity.Nodes.Preferred _ -> true;
+            case VolumeAffinity.Nodes.Only(var nodes, var _) -> targets.stream().anyMatch(node -> nodes.contains(node));
+            case VolumeAffinity.Nodes.Split _ -> false;
+        };
+    }
+
+    /** Explains why a task of the group has no node. */
+    String whyNot(ClusterState state, NodeLoads loads, SpecKey key, Located located) {
+        var spec = state.spec(key);
+        var own = RunOnce.source(spec).orElse(spec.name());
+        var others = list(located.group().names().stream()
+                .filter(name -> !name.equals(own))
+                .toList());
+        if (!(located.where() instanceof Result.On(var node, var volume))) {
+            return "must share a node with " + others + ", but no node can run all of them now";
+        }
+        var rejection = Scheduler.whyNot(loads, key, Optional.of(node));
+        return volume.filter(name -> !VolumeReasons.isNew(state, name))
+                .map(name -> VolumeReasons.unavailable(state, name, node, rejection)
+                        + " (the service shares its node with " + others + ")")
+                .orElseGet(() ->
+                        "must share node " + VolumeReasons.name(state, node) + " with " + others + ": " + rejection);
+    }
+
+    /** Why the service's group, or the part of it that shares namespaces, cannot run on one node; empty if it can. */
+    Optional<String> whyApart(ClusterState state, ServiceSpec spec, boolean namespacesOnly) {
+        return ServiceGroup.of(state, index, spec)
+                .map(group -> namespacesOnly ? group.sharingNamespaces(state, index, spec) : group)
+                .filter(group -> group.members().size() > 1)
+                .flatMap(group -> locate(state, group) instanceof Result.Apart(var reason)
+                        ? Optional.of("services " + list(group.names())
+                                + " need the same node, but cannot be placed together: " + reason)
+                        : Optional.empty());
+    }
+
+    private static String list(List<String> names) {
+        int more = names.size() - SERVICES_NAMED;
+        return String.join(", ", names.subList(0, Math.min(names.size(), SERVICES_NAMED)))
+                + (more > 0 ? " and " + more + " more" : "");
+    }
+}

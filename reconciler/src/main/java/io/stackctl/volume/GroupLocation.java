@@ -1,0 +1,255 @@
+package io.stackctl.volume;
+
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.Slot;
+import io.stackctl.cluster.Task;
+import io.stackctl.schedule.Constraints;
+import io.stackctl.schedule.Place;
+import io.stackctl.schedule.Slots;
+import io.stackctl.spec.AnonymousVolumes;
+import io.stackctl.spec.Colocation;
+import io.stackctl.spec.DataDirectory;
+import io.stackctl.spec.Mode;
+import io.stackctl.spec.PortSpec;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.SharedNamespaces;
+import io.stackctl.volume.ServiceGroup.Member;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+
+/*
+ * Nothing records a group's node. It is the node of the members' data, or else the node with most of their tasks. Tasks
+ * move only toward that node, so the choice is stable, and every leader makes the same one.
+ */
+/** Decides on which node a group of services runs. */
+final class GroupLocation {
+    /** The decision. */
+    sealed interface Result {
+        /** {@code volume}: a member's volume that ties the group to the node. */
+        record On(NodeId node, Optional<String> volume) implements Result {}
+
+        /** The group is on none of the nodes that could run it. */
+        record Open(SortedSet<NodeId> nodes) implements Result {}
+
+        /** No node can run the whole group. {@code reason} includes the remedy. */
+        record Apart(String reason) implements Result {}
+    }
+
+    /** The nodes that a member's task must not leave, because of a volume or of something that the cluster cannot move. */
+    private record Anchor(String service, SortedSet<NodeId> nodes, Optional<String> volume) {}
+
+    private final ClusterState state;
+    private final VolumeIndex index;
+    private final List<Member> members;
+
+    /** The members that run on one node. A global service only limits the choice with its constraints. */
+    private final List<Member> placed;
+
+    private GroupLocation(ClusterState state, VolumeIndex index, ServiceGroup group) {
+        this.state = state;
+        this.index = index;
+        this.members = group.members();
+        this.placed = members.stream()
+                .filter(member -> !member.spec().mode().onEachNode())
+                .toList();
+    }
+
+    static Result of(ClusterState state, VolumeIndex index, ServiceGroup group) {
+        return new GroupLocation(state, index, group).locate();
+    }
+
+    private Result locate() {
+        var crowded = placed.stream().filter(GroupLocation::needsSeveralNodes).findFirst();
+        if (crowded.isPresent()) {
+            return new Result.Apart("the replicas of " + crowded.get().name()
+                    + " cannot share a node, because of max_replicas_per_node or a host-mode port; run fewer replicas");
+        }
+        var allowed = state.nodes()
+                .values()
+                .filter(Constraints.all(members.stream()
+                        .flatMap(member -> member.spec().placement().constraints().stream())
+                        .distinct()
+                        .toList()))
+                .toList();
+        if (allowed.isEmpty()) {
+            return new Result.Apart(
+                    "no node satisfies all of their placement constraints; change the constraints or the nodes' labels");
+        }
+        var nodes = new TreeSet<NodeId>();
+        allowed.stream().filter(this::isLargeEnough).forEach(node -> nodes.add(node.id()));
+        if (nodes.isEmpty()) {
+            return new Result.Apart("no node is large enough for all of their reservations; lower the reservations");
+        }
+        var anchors = placed.stream().flatMap(this::anchors).toList();
+        return anchors.isEmpty() ? withMostTasks(nodes) : anchored(anchors, nodes);
+    }
+
+    private Result anchored(List<Anchor> anchors, SortedSet<NodeId> possible) {
+        var nodes = new TreeSet<>(anchors.getFirst().nodes());
+        var narrowest = anchors.getFirst();
+        for (var anchor : anchors) {
+            boolean narrows = nodes.retainAll(anchor.nodes());
+            if (nodes.isEmpty()) {
+                return new Result.Apart(describe(narrowest) + ", but " + describe(anchor) + "; "
+                        + remedy(isMovable(anchor) ? anchor : narrowest));
+            }
+            narrowest = narrows ? anchor : narrowest;
+        }
+        // The data of a removed node still counts until an operator forgets it.
+        nodes.removeIf(node -> state.nodes().contains(node) && !possible.contains(node));
+        if (nodes.isEmpty()) {
+            return new Result.Apart(describe(narrowest)
+                    + ", which their constraints or reservations exclude; change those, or " + remedy(narrowest));
+        }
+        return new Result.On(
+                nodes.first(),
+                anchors.stream().flatMap(anchor -> anchor.volume().stream()).findFirst());
+    }
+
+    private Result withMostTasks(SortedSet<NodeId> nodes) {
+        var counts = new TreeMap<NodeId, Integer>();
+        placed.stream()
+                .flatMap(this::located)
+                .map(task -> task.node().orElseThrow())
+                .filter(node -> nodes.contains(node))
+                .forEach(node -> counts.merge(node, 1, Integer::sum));
+        return counts.entrySet().stream()
+                .max(Map.Entry.<NodeId, Integer>comparingByValue()
+                        .thenComparing(Map.Entry::getKey, Comparator.reverseOrder()))
+                .<Result>map(most -> new Result.On(most.getKey(), Optional.empty()))
+                .orElseGet(() -> new Result.Open(nodes));
+    }
+
+    private Stream<Anchor> anchors(Member member) {
+        var spec = member.spec();
+        var anchors = new ArrayList<Anchor>();
+        if (VolumeMount.any(spec)) {
+            for (var slot : slots(member)) {
+                if (new VolumeAffinity(state, index, spec, slot).nodes()
+                        instanceof VolumeAffinity.Nodes.Only(var nodes, var volume)) {
+                    anchors.add(new Anchor(member.name(), nodes, Optional.of(volume)));
+                }
+            }
+        }
+        // Once its volumes have moved, a task follows them regardless of what else it leaves behind.
+        if (anchors.isEmpty()) {
+            var allowed = Constraints.all(spec.placement().constraints());
+            located(member)
+                    .filter(task -> !member.follows() || usesHost(spec) || mayHaveUnrecordedData(task))
+                    .flatMap(task -> task.node().flatMap(state.nodes()::get).stream())
+                    .filter(allowed)
+                    .forEach(node -> anchors.add(
+                            new Anchor(member.name(), new TreeSet<>(List.of(node.id())), Optional.empty())));
+        }
+        return anchors.stream();
+    }
+
+    private List<Slot> slots(Member member) {
+        if (VolumeMount.isOneOff(member.spec())) {
+            return List.of(new Slot.Replica(1));
+        }
+        var slots = Slots.of(member.spec(), places(member), state.nodes());
+        return Stream.concat(slots.kept().stream().map(Place::slot), slots.missing().stream())
+                .toList();
+    }
+
+    /** For each slot that is being filled, the newest task that has a node, unless tasks must leave that node. */
+    private Stream<Task> located(Member member) {
+        return places(member).stream()
+                .filter(place -> place.staying().stream().anyMatch(Task::alive))
+                .flatMap(place -> Stream.concat(place.staying().reversed().stream(), place.tasks().reversed().stream())
+                        .filter(task -> task.node().isPresent())
+                        .limit(1))
+                .filter(task -> task.node()
+                        .flatMap(state.nodes()::get)
+                        .filter(Node::keepsTasks)
+                        .isPresent());
+    }
+
+    private List<Place> places(Member member) {
+        return Place.all(state.tasks().of(member.key().service()));
+    }
+
+    /** Whether the service has a device, or a host path whose location the cluster does not record. */
+    private static boolean usesHost(ServiceSpec spec) {
+        var recorded = DataDirectory.of(spec);
+        return !spec.container().access().devices().isEmpty()
+                || !spec.container().access().deviceRequests().isEmpty()
+                || spec.container().mounts().stream()
+                        .flatMap(mount -> Colocation.hostPath(mount).stream())
+                        .anyMatch(path ->
+                                recorded.stream().noneMatch(data -> (path + "/").startsWith(data.path() + "/")));
+    }
+
+    /** The engine's anonymous volumes have no recorded location, and an earlier daemon does not even report them. */
+    private boolean mayHaveUnrecordedData(Task task) {
+        return task.status().anonymousVolumes().values().stream().anyMatch(AnonymousVolumes::isEngineName)
+                || task.node()
+                        .flatMap(state.nodes()::get)
+                        .filter(node -> node.description().formats() < SharedNamespaces.FORMAT)
+                        .isPresent();
+    }
+
+    private static boolean needsSeveralNodes(Member member) {
+        var spec = member.spec();
+        boolean exclusivePort = spec.ports().stream()
+                .anyMatch(port -> port.mode() == PortSpec.PublishMode.HOST
+                        && port.published().isPresent());
+        int most = exclusivePort ? 1 : spec.placement().maxReplicasPerNode();
+        return most > 0 && replicas(spec) > most;
+    }
+
+    /** The size of a node whose engine is not responding is unknown, and must not break up its group. */
+    private boolean isLargeEnough(Node node) {
+        var size = node.description();
+        return size.engine().isEmpty()
+                || (total(spec -> spec.resources().reservation().nanoCpus()) <= size.nanoCpus()
+                        && total(spec -> spec.resources().reservation().memoryBytes()) <= size.memoryBytes());
+    }
+
+    private double total(ToLongFunction<ServiceSpec> reserved) {
+        return placed.stream()
+                .mapToDouble(member -> (double) reserved.applyAsLong(member.spec()) * replicas(member.spec()))
+                .sum();
+    }
+
+    /** 0 for a job, which occupies its node only for a while. */
+    static int replicas(ServiceSpec spec) {
+        return spec.mode() instanceof Mode.Replicated(int replicas) ? replicas : 0;
+    }
+
+    private String describe(Anchor anchor) {
+        return anchor.service()
+                + anchor.volume().map(volume -> " has volume " + volume).orElse(" runs, and may have data,")
+                + " on " + VolumeReasons.names(state, anchor.nodes());
+    }
+
+    private boolean isMovable(Anchor anchor) {
+        return anchor.volume()
+                .filter(volume -> !VolumeReasons.isNew(state, volume))
+                .filter(volume -> placed.stream()
+                        .flatMap(member -> DataDirectory.of(member.spec()).stream())
+                        .noneMatch(directory -> directory.volume().equals(volume)))
+                .isPresent();
+    }
+
+    private String remedy(Anchor anchor) {
+        return isMovable(anchor)
+                ? VolumeReasons.move(anchor.volume().orElseThrow())
+                : "copy what " + anchor.service() + " needs to the other node, "
+                        + anchor.volume()
+                                .map(volume -> "stop the service, run `stackctl volume forget " + volume + "`, ")
+                                .orElse("")
+                        + "and constrain the service to that node";
+    }
+}

@@ -1,0 +1,213 @@
+package io.stackctl.cli.compose;
+
+import io.stackctl.spec.Colocation;
+import io.stackctl.spec.DockerSocket;
+import io.stackctl.spec.MountSpec;
+import io.stackctl.spec.PortSpec;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.SharedNamespaces;
+import io.stackctl.spec.StackSpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Finds the services of a project that work only on a common host, and marks them to be placed together. */
+public final class HostSharing {
+    /** Labels that stackctl sets or that only describe a container. No program discovers containers by them. */
+    private static final List<String> PASSIVE_LABELS =
+            List.of("com.docker.", "io.stackctl.", "org.opencontainers.", "org.label-schema.");
+
+    /** {@code service} needs the node of {@code others}. */
+    private record Link(ServiceSpec service, List<ServiceSpec> others, String reason) {}
+
+    private final StackSpec stack;
+
+    /** A global service is on every node, and a service with the label has chosen its own peers. */
+    private final List<ServiceSpec> candidates;
+
+    private final List<Link> links = new ArrayList<>();
+
+    /** The direct peers of each service in a group, all by their names within the stack. */
+    private final SortedMap<String, SortedSet<String>> peers = new TreeMap<>();
+
+    private HostSharing(StackSpec stack) {
+        this.stack = stack;
+        this.candidates = stack.services().stream()
+                .filter(service ->
+                        !service.mode().onEachNode() && !service.labels().containsKey(Colocation.LABEL))
+                .toList();
+    }
+
+    /** {@code stack} must have its binds resolved. */
+    public static HostSharing of(StackSpec stack) {
+        var sharing = new HostSharing(stack);
+        stack.services().forEach(sharing::declared);
+        sharing.hostNetwork();
+        sharing.dockerSocket();
+        sharing.hostPaths();
+        sharing.volumes();
+        return sharing;
+    }
+
+    /** The stack with each grouped service's peers in its labels. */
+    public StackSpec marked() {
+        return stack.withServices(stack.services().stream()
+                .map(service -> Optional.ofNullable(peers.get(name(service)))
+                        .filter(_ -> !service.mode().onEachNode())
+                        .map(others -> Colocation.with(service, others))
+                        .orElse(service))
+                .toList());
+    }
+
+    /** The lines of a plan that state which services are placed together, and why. */
+    public List<String> notes() {
+        return links.stream()
+                .map(link -> "Same node: " + name(link.service()) + " with "
+                        + String.join(
+                                ", ", link.others().stream().map(this::name).toList()) + " (" + link.reason()
+                        + ")")
+                .toList();
+    }
+
+    private void declared(ServiceSpec service) {
+        SharedNamespaces.of(service)
+                .forEach((kind, owner) -> link(
+                        service,
+                        stack.services().stream().filter(other -> other.name().equals(owner)),
+                        "shared namespace: " + kind.key()));
+        var listed = Colocation.peers(service);
+        listed.removeAll(SharedNamespaces.owners(service));
+        link(
+                service,
+                stack.services().stream().filter(other -> listed.contains(other.name())),
+                "label " + Colocation.LABEL);
+    }
+
+    private void hostNetwork() {
+        Predicate<ServiceSpec> onHost = service -> service.networks().stream()
+                .anyMatch(network -> network.network().equals("host"));
+        candidates.stream().filter(onHost).findFirst().ifPresent(first -> {
+            link(first, candidates.stream().filter(onHost), "all use the host network");
+            link(
+                    first,
+                    candidates.stream().filter(other -> other.ports().stream().anyMatch(HostSharing::isLoopback)),
+                    "the host network reaches their loopback ports only there");
+            link(
+                    first,
+                    candidates.stream()
+                            .filter(other -> other.ports().stream()
+                                    .anyMatch(port -> port.mode() == PortSpec.PublishMode.HOST && !isLoopback(port))),
+                    "the host network reaches their host-mode ports only there");
+            link(
+                    first,
+                    candidates.stream()
+                            .filter(onHost.negate())
+                            .filter(other -> other.container().naming().hosts().stream()
+                                    .anyMatch(host -> host.address().equals("host-gateway"))),
+                    "they reach the host network through host-gateway");
+        });
+    }
+
+    private static boolean isLoopback(PortSpec port) {
+        return port.hostAddress()
+                .filter(address -> address.startsWith("127.") || address.equals("::1"))
+                .isPresent();
+    }
+
+    private void dockerSocket() {
+        for (var service : candidates) {
+            if (service.container().mounts().stream()
+                    .anyMatch(mount ->
+                            mount instanceof MountSpec.Bind bind && DockerSocket.isEnginePath(bind.source()))) {
+                link(
+                        service,
+                        candidates.stream().filter(HostSharing::isDiscovered),
+                        "the Docker socket lists only the labeled containers of its own node");
+            }
+        }
+    }
+
+    /** nginx-proxy reads a variable instead of a label. */
+    private static boolean isDiscovered(ServiceSpec service) {
+        return service.container().labels().entrySet().stream().anyMatch(HostSharing::asksForDiscovery)
+                || service.container().command().environment().stream()
+                        .anyMatch(variable -> variable.startsWith("VIRTUAL_HOST="));
+    }
+
+    private static boolean asksForDiscovery(Map.Entry<String, String> label) {
+        return PASSIVE_LABELS.stream().noneMatch(label.getKey()::startsWith)
+                && !(label.getKey().endsWith(".enable") && label.getValue().equals("false"));
+    }
+
+    /** Services that only read a path do not communicate through it. */
+    private void hostPaths() {
+        var writers = new TreeMap<String, ServiceSpec>();
+        for (var service : candidates) {
+            service.container().mounts().stream()
+                    .filter(mount -> !mount.readOnly())
+                    .flatMap(mount -> Colocation.hostPath(mount).stream())
+                    .forEach(path -> writers.putIfAbsent(path, service));
+        }
+        writers.forEach((path, writer) -> link(
+                writer,
+                candidates.stream()
+                        .filter(other -> other.container().mounts().stream()
+                                .flatMap(mount -> Colocation.hostPath(mount).stream())
+                                .anyMatch(bound -> contains(bound, path) || contains(path, bound))),
+                "host path " + path));
+    }
+
+    private static boolean contains(String outer, String inner) {
+        return outer.equals("/") || (inner + "/").startsWith(outer + "/");
+    }
+
+    /**
+     * The scheduler keeps a volume's services together by itself. They join a member's group all the same, or one of
+     * them could be placed first and create the volume on another node.
+     */
+    private void volumes() {
+        var users = new TreeMap<String, List<ServiceSpec>>();
+        for (var service : candidates) {
+            for (var mount : service.container().mounts()) {
+                if (mount instanceof MountSpec.Volume volume && volume.onNodeDisk() && !volume.disposable()) {
+                    users.computeIfAbsent(volume.name().orElseThrow(), _ -> new ArrayList<>())
+                            .add(service);
+                }
+            }
+        }
+        int known = -1;
+        while (known < links.size()) {
+            known = links.size();
+            users.forEach((volume, services) -> services.stream()
+                    .filter(service -> peers.containsKey(name(service)))
+                    .findFirst()
+                    .ifPresent(member -> link(member, services.stream(), "volume " + volume)));
+        }
+    }
+
+    /** Only the first reason is reported for a pair of services. */
+    private void link(ServiceSpec service, Stream<ServiceSpec> related, String reason) {
+        var known = peers.getOrDefault(name(service), new TreeSet<>());
+        var others = related.filter(other -> !other.name().equals(service.name()) && !known.contains(name(other)))
+                .distinct()
+                .toList();
+        for (var other : others) {
+            peers.computeIfAbsent(name(service), _ -> new TreeSet<>()).add(name(other));
+            peers.computeIfAbsent(name(other), _ -> new TreeSet<>()).add(name(service));
+        }
+        if (!others.isEmpty()) {
+            links.add(new Link(service, others, reason));
+        }
+    }
+
+    private String name(ServiceSpec service) {
+        return service.name().substring(stack.name().length() + 1);
+    }
+}
