@@ -1,12 +1,16 @@
 package io.stackctl.reconcile;
 
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.Subnet;
 import java.util.Collection;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Tracks the IPv4 ranges in use. It is queried for every subnet of a pool, and a pool can have tens of thousands. */
 final class AddressSpace {
+    private static final int NEIGHBORHOOD = 16;
+
     /** Maps the first address of each used range to its last address. The ranges do not overlap. */
     private final TreeMap<Long, Long> taken = new TreeMap<>();
 
@@ -42,6 +46,19 @@ final class AddressSpace {
                     take(route);
                 }
             }
+        }
+        return this;
+    }
+
+    /**
+     * Marks the range around each node's addresses as used. A cloud network is usually a /16, whose other subnets a host
+     * reaches through its default route, so no route shows them.
+     */
+    AddressSpace withNeighborhoods(ClusterState state) {
+        for (var node : state.nodes()) {
+            var advertised = Ipv4Address.parse(node.status().address().replaceFirst(":.*", ""));
+            Stream.concat(advertised.stream(), node.description().networks().addresses().stream())
+                    .forEach(address -> take(new Subnet(address, NEIGHBORHOOD)));
         }
         return this;
     }

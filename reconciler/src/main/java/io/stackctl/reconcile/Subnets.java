@@ -7,6 +7,7 @@ import io.stackctl.cluster.Network;
 import io.stackctl.spec.NetworkSpec;
 import io.stackctl.spec.Subnet;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.LongStream;
 
 /**
@@ -65,8 +66,17 @@ final class Subnets {
     }
 
     private static Optional<Subnet> next(ClusterState state) {
-        return next(state.settings(), AddressSpace.ofNetworks(state).withNodes(state, true))
-                .or(() -> next(state.settings(), AddressSpace.ofNetworks(state).withNodes(state, false)));
+        return avoidingNodes(state, true, taken -> next(state.settings(), taken))
+                .or(() -> avoidingNodes(state, false, taken -> next(state.settings(), taken)));
+    }
+
+    /** Searches far from the nodes' addresses first, then near them, where an operator may have placed the pool. */
+    private static Optional<Subnet> avoidingNodes(
+            ClusterState state, boolean wholePools, Function<AddressSpace, Optional<Subnet>> search) {
+        return search.apply(AddressSpace.ofNetworks(state)
+                        .withNodes(state, wholePools)
+                        .withNeighborhoods(state))
+                .or(() -> search.apply(AddressSpace.ofNetworks(state).withNodes(state, wholePools)));
     }
 
     /**
@@ -74,7 +84,10 @@ final class Subnets {
      * that size is free, or if the configured subnet size is already at least as large.
      */
     private static Optional<Subnet> large(ClusterState state) {
-        var taken = AddressSpace.ofNetworks(state).withNodes(state, true);
+        return avoidingNodes(state, true, taken -> large(state, taken));
+    }
+
+    private static Optional<Subnet> large(ClusterState state, AddressSpace taken) {
         return state.settings().poolPrefix() <= ATTACHABLE
                 ? Optional.empty()
                 : state.settings().addressPools().stream()

@@ -41,6 +41,33 @@ class AddressSpaceTest {
                 .contains(subnet("10.0.3.0/24"));
     }
 
+    /** In a cloud network, the subnets next to a node's own are reached through the default route. */
+    @Test
+    void aNetworkStaysOutOfTheRangeAroundEachNode() {
+        var nodes = new HostNetworks[] {machine("10.0.1.9", "10.0.1.0/24"), machine("10.1.7.9", "10.1.7.0/24")};
+        assertThat(served(state("10.0.0.0/8", false, nodes)).subnet()).contains(subnet("10.2.0.0/24"));
+        assertThat(served(state("10.0.0.0/8", true, nodes)).subnet()).contains(subnet("10.2.0.0/20"));
+        assertThat(served(state("10.0.0.0/8", false, machine("10.0.1.9", "10.0.0.0/8")))
+                        .subnet())
+                .contains(subnet("10.1.0.0/24"));
+    }
+
+    @Test
+    void aPoolWithinTheRangeAroundANodeIsStillUsed() {
+        var node = machine("10.0.1.9", "10.0.1.0/24");
+        assertThat(served(state("10.0.128.0/17", false, node)).subnet()).contains(subnet("10.0.128.0/24"));
+        assertThat(served(state("10.0.128.0/17", true, node)).subnet()).contains(subnet("10.0.128.0/20"));
+    }
+
+    @Test
+    void anExistingNetworkKeepsItsSubnetWhenANodeAppearsNextToIt() {
+        var empty = state("10.0.0.0/8", false);
+        var later = empty.with(List.of(
+                new Change.PutNetwork(served(empty)),
+                new Change.PutNode(node("n0", machine("10.0.1.9", "10.0.0.0/16")))));
+        assertThat(served(later).subnet()).contains(subnet("10.0.0.0/24"));
+    }
+
     /** Otherwise a corporate route to the whole private range would leave no subnet available. */
     @Test
     void aRouteToAWholePoolIsPassedOverAndAddressesInItAreNot() {
@@ -60,7 +87,10 @@ class AddressSpaceTest {
 
     /** Returns the network after subnet allocation. */
     private static Network served(HostNetworks... machines) {
-        var state = state(machines);
+        return served(state(machines));
+    }
+
+    private static Network served(ClusterState state) {
         var observed = new Observed(Tasks.START, Tasks.START, Immutable.emptyMap());
         var draft = new Draft(state, observed, () -> "id", Agenda.everything(state));
         Subnets.give(draft);
@@ -68,17 +98,21 @@ class AddressSpaceTest {
     }
 
     private static ClusterState state(HostNetworks... machines) {
+        return state("10.0.0.0/22", false, machines);
+    }
+
+    private static ClusterState state(String pool, boolean attachable, HostNetworks... machines) {
         var settings = new ClusterSettings(
                 Optional.empty(),
                 2,
                 5,
-                List.of(subnet("10.0.0.0/22")),
+                List.of(subnet(pool)),
                 24,
                 Optional.empty(),
                 Duration.ofSeconds(5),
                 Optional.empty());
-        var spec =
-                new NetworkSpec("net", "overlay", Immutable.emptyMap(), false, false, Immutable.emptyMap(), List.of());
+        var spec = new NetworkSpec(
+                "net", "overlay", Immutable.emptyMap(), false, attachable, Immutable.emptyMap(), List.of());
         var network = new Network(
                 new NetworkId("net"),
                 Optional.empty(),

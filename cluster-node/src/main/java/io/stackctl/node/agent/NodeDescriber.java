@@ -5,6 +5,7 @@ import io.stackctl.cluster.DataPath;
 import io.stackctl.cluster.HostNetworks;
 import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.Node;
+import io.stackctl.node.dataplane.routes.HostRoutes;
 import io.stackctl.node.docker.ContainerRuntime;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.docker.StandaloneAttachment;
@@ -32,6 +33,7 @@ final class NodeDescriber {
     private final Supplier<Optional<DataPath>> path;
     private final DataPlane plane;
     private final int formats;
+    private final HostRoutes routes = new HostRoutes();
     private volatile HostNetworks networks = HostNetworks.NONE;
     private volatile List<AttachedContainer> attached = List.of();
 
@@ -77,7 +79,10 @@ final class NodeDescriber {
     private HostNetworks surroundings() {
         try {
             var own = Set.copyOf(runtime.networks());
-            var found = new HostNetworkScanner(ROOT).besides(own).withRoutes(runtime.hiddenSubnets());
+            var found = new HostNetworkScanner(ROOT)
+                    .besides(own)
+                    .withRoutes(routes.outsideMainTable(own))
+                    .withRoutes(runtime.hiddenSubnets());
             // A bridge created or removed in the meantime would be mistaken for a host network.
             if (found.equals(networks) || Set.copyOf(runtime.networks()).equals(own)) {
                 networks = found;

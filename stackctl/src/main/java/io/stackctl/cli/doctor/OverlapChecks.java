@@ -2,6 +2,7 @@ package io.stackctl.cli.doctor;
 
 import io.stackctl.cli.client.NetworkState;
 import io.stackctl.cluster.Node;
+import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.Subnet;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -15,6 +16,9 @@ public final class OverlapChecks {
     private static final String CHECK = "subnets";
     private static final String RANGE = "addresses between nodes";
     private static final int NAMED = 5;
+
+    /** The usual prefix length of a cloud network. */
+    private static final int NEIGHBORHOOD = 16;
 
     private OverlapChecks() {}
 
@@ -46,6 +50,50 @@ public final class OverlapChecks {
         return found.isEmpty()
                 ? List.of(Finding.ok(CHECK, "no network overlaps a node's own addresses or routes"))
                 : found;
+    }
+
+    /**
+     * Finds networks in the /16 around a node's address, which were allocated before the node joined or by an earlier
+     * version. A pool within that range was chosen by the operator.
+     */
+    public static List<Finding> ofNeighborhoods(List<Node> nodes, List<NetworkState> networks, List<String> pools) {
+        var wide = pools.stream()
+                .flatMap(pool -> Subnet.parse(pool).stream())
+                .filter(pool -> pool.prefix() < NEIGHBORHOOD)
+                .toList();
+        var subnets = new TreeMap<String, Subnet>();
+        networks.forEach(network -> Subnet.parse(network.subnet())
+                .filter(subnet -> wide.stream().anyMatch(subnet::overlaps))
+                .ifPresent(subnet -> subnets.put(network.name(), subnet)));
+        var ranges = new TreeMap<Subnet, Users>();
+        for (var node : nodes) {
+            Ipv4Address.parse(node.status().address().replaceFirst(":.*", ""))
+                    .map(address -> new Subnet(address, NEIGHBORHOOD))
+                    .ifPresent(range -> subnets.forEach((name, subnet) -> {
+                        // An overlap with a route has its own finding.
+                        if (range.overlaps(subnet)
+                                && node.description()
+                                        .networks()
+                                        .routeInto(subnet)
+                                        .isEmpty()) {
+                            var users = ranges.computeIfAbsent(range, _ -> new Users());
+                            users.networks.add(name);
+                            users.nodes.add(node.description().hostname());
+                        }
+                    }));
+        }
+        return ranges.entrySet().stream()
+                .map(
+                        entry -> Finding.warn(
+                                CHECK,
+                                "%s, the range around the address of %s, contains %s"
+                                        .formatted(
+                                                entry.getKey(),
+                                                names(entry.getValue().nodes),
+                                                names(entry.getValue().networks)),
+                                "if your cloud network or LAN has other hosts in those subnets, the nodes cannot reach them: remove "
+                                        + "the stack and deploy it again, so that the cluster picks a subnet outside that range"))
+                .toList();
     }
 
     /** Checks {@code range}, from which nodes get their node-to-node addresses. */

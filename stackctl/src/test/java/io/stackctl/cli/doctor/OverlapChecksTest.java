@@ -28,7 +28,7 @@ class OverlapChecksTest {
                 new TreeMap<>(),
                 new Node.Description(name, new Platform("linux", "x86_64"), 1, 1, new TreeMap<>(), 2, Optional.empty())
                         .with(networks),
-                new Node.NodeStatus(Node.State.READY, "", ""),
+                new Node.NodeStatus(Node.State.READY, "", address + ":2377"),
                 Instant.EPOCH,
                 Instant.EPOCH);
     }
@@ -76,6 +76,17 @@ class OverlapChecksTest {
                         network("full", "10.0.3.0/30", "a", "b", "c", "d", "e", "f", "g"))))
                 .extracting(finding -> finding.level() + " " + finding.text())
                 .containsExactly("WARN network full (10.0.3.0/30) has no free address for a, b, c, d, e and 2 more");
+    }
+
+    @Test
+    void anOlderNetworkNextToANodesSubnetIsNamedUnlessThePoolWasPlacedThere() {
+        var nodes = List.of(node("m1", "10.0.1.7", "10.0.1.0/24"));
+        var networks = List.of(network("old", "10.0.2.0/24"), network("new", "10.1.0.0/24"));
+        assertThat(OverlapChecks.ofNeighborhoods(nodes, networks, List.of("10.0.0.0/8")))
+                .extracting(finding -> finding.level() + " " + finding.text())
+                .containsExactly("WARN 10.0.0.0/16, the range around the address of m1, contains old");
+        assertThat(OverlapChecks.ofNeighborhoods(nodes, networks, List.of("10.0.2.0/23")))
+                .isEmpty();
     }
 
     @Test

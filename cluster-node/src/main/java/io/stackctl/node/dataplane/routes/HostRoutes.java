@@ -1,0 +1,92 @@
+package io.stackctl.node.dataplane.routes;
+
+import io.stackctl.cluster.NetworkId;
+import io.stackctl.node.dataplane.tunnel.HostProgram;
+import io.stackctl.node.dataplane.tunnel.Tunnels;
+import io.stackctl.node.docker.network.Bridge;
+import io.stackctl.spec.Subnet;
+import io.stackctl.view.NetworkAssignment;
+import java.io.IOException;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/** Compares the host's policy routing, which VPNs such as Tailscale and wg-quick use, with the cluster's networks. */
+public final class HostRoutes {
+    private final Supplier<Optional<HostProgram>> ip;
+    private volatile List<Subnet> known = List.of();
+
+    /** Reads this host's routes. */
+    public HostRoutes() {
+        this(() -> HostProgram.find("ip"));
+    }
+
+    /** {@code ip} supplies nothing while the program is not installed. */
+    public HostRoutes(Supplier<Optional<HostProgram>> ip) {
+        this.ip = ip;
+    }
+
+    private RoutingPolicy read() throws IOException {
+        var program = ip.get();
+        return program.isEmpty()
+                ? RoutingPolicy.parse("", "")
+                : RoutingPolicy.parse(
+                        program.get().list("-4", "rule", "show"),
+                        program.get().list("-4", "-oneline", "route", "show", "table", "all"));
+    }
+
+    /**
+     * Returns the ranges that the host routes outside its main table, or the last result if they cannot be read.
+     *
+     * @param networks the IDs of the cluster networks on this node, which are omitted
+     */
+    public List<Subnet> outsideMainTable(Collection<String> networks) {
+        var own = new HashSet<>(Set.of(Tunnels.TRANSIT, Tunnels.WIREGUARD));
+        networks.forEach(network -> own.add(Bridge.name(new NetworkId(network))));
+        try {
+            known = read().rangesOutsideMain(own::contains);
+        } catch (IOException _) {
+            // Keep the last result.
+        }
+        return known;
+    }
+
+    /** Describes a route or rule that takes the packets of one of the node's networks or of the routing mesh. */
+    public Optional<String> conflict(List<NetworkAssignment> networks) throws IOException {
+        var policy = read();
+        return networks.stream()
+                .sorted(Comparator.comparing(network -> network.spec().name()))
+                .flatMap(network -> conflict(
+                        policy,
+                        Bridge.name(network.id()),
+                        "network " + network.spec().name(),
+                        "create the network again with another subnet")
+                        .stream())
+                .findFirst()
+                .or(() -> conflict(
+                        policy,
+                        Tunnels.TRANSIT,
+                        "the routing mesh",
+                        "choose another range with stackctl swarm update --data-path-range"));
+    }
+
+    private static Optional<String> conflict(RoutingPolicy policy, String device, String name, String remedy) {
+        return policy.subnetOf(device)
+                .flatMap(subnet -> policy.diversion(subnet, device)
+                        .map(diversion -> "%s takes the packets of %s (%s); remove it, or %s%s"
+                                .formatted(
+                                        diversion.cause(),
+                                        name,
+                                        subnet,
+                                        remedy,
+                                        diversion
+                                                .priority()
+                                                .map(priority -> ", or run: ip rule add to %s lookup main priority %d"
+                                                        .formatted(subnet, Math.max(priority - 1, 0)))
+                                                .orElse(""))));
+    }
+}
