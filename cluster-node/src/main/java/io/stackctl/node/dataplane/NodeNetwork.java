@@ -85,7 +85,7 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
     private volatile boolean filtersIpv6Alone = true;
 
     private String filterTrouble = "";
-    private String restoreTrouble = "";
+    private volatile String restoreTrouble = "";
 
     /** @param retries retries ports and addresses that could not be bound, and runs the periodic firewall check */
     public NodeNetwork(
@@ -263,6 +263,13 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
                 restoreTrouble = words;
             }
         }
+    }
+
+    /** Describes why the node's own rules could not be restored at the last check. */
+    Optional<String> restoreProblem() {
+        return Optional.of(restoreTrouble)
+                .filter(cause -> !cause.isEmpty())
+                .map(cause -> "cannot restore the daemon's nftables table: " + cause);
     }
 
     /** Also picks up added and removed engine networks that stackctl does not manage. */

@@ -37,6 +37,11 @@ public interface ContainerRuntime extends AutoCloseable {
         return List.of();
     }
 
+    /** Whether the engine is known to be running and to install firewall rules on this host. */
+    default boolean managesFirewall() {
+        return false;
+    }
+
     /** Looks up a local image by name, name with digest, or ID. */
     Optional<LocalImage> image(String reference) throws RuntimeFailure;
 

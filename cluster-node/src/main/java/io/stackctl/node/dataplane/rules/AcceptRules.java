@@ -56,9 +56,13 @@ final class AcceptRules {
 
     /** A host can have both nftables and legacy iptables rules, and a packet must pass both. */
     static AcceptRules find() {
+        return new AcceptRules(variants());
+    }
+
+    /** Returns the iptables programs whose IPv4 rules are in use. */
+    static List<HostProgram> variants() {
         var current = HostProgram.find("iptables-nft").or(() -> HostProgram.find("iptables"));
-        return new AcceptRules(
-                Stream.concat(current.stream(), legacy().stream()).toList());
+        return Stream.concat(current.stream(), legacy().stream()).toList();
     }
 
     /** IPv6 has a separate rule set. */

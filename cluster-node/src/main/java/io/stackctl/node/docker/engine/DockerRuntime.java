@@ -99,6 +99,11 @@ public final class DockerRuntime implements ContainerRuntime {
     }
 
     @Override
+    public boolean managesFirewall() {
+        return resolver.managesFirewall();
+    }
+
+    @Override
     public FileOwners fileOwners() throws RuntimeFailure {
         return FileOwners.read(http.info(), lines("/etc/subuid"), lines("/etc/subgid"));
     }

@@ -85,6 +85,12 @@ record EngineProcess(Path folder, List<String> arguments, JsonNode file) {
         return isEngine(folder);
     }
 
+    /** Whether the engine installs firewall rules, which is the default. */
+    boolean managesFirewall() {
+        return file.path("iptables").asBoolean(true)
+                && arguments.stream().noneMatch(argument -> argument.matches("(?i)--iptables=(0|f|false)"));
+    }
+
     /** Reads a setting from the flags or the file. The engine refuses to start if it is set in both. */
     List<String> setting(String flag, String key) {
         var given = flag(arguments, flag);

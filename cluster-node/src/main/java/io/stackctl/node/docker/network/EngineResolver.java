@@ -45,6 +45,12 @@ public final class EngineResolver {
         }
     }
 
+    /** Whether the engine's process is known, runs, and installs firewall rules. */
+    public synchronized boolean managesFirewall() {
+        return process.filter(engine -> engine.runs() && engine.managesFirewall())
+                .isPresent();
+    }
+
     /** Returns only the servers configured in the engine. */
     public List<InetAddress> servers() {
         return servers;

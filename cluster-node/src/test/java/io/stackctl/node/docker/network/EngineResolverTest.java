@@ -63,6 +63,23 @@ class EngineResolverTest {
     }
 
     @Test
+    void onlyARunningEngineWithIptablesManagesTheFirewall() throws IOException {
+        assertThat(managesFirewall(7, "-H fd://")).isTrue();
+        assertThat(resolver.managesFirewall()).as("after it has exited").isFalse();
+        assertThat(managesFirewall(8, "--iptables=false")).isFalse();
+        write("etc/docker/daemon.json", "{\"iptables\": false}");
+        assertThat(managesFirewall(9, "-H fd://")).isFalse();
+    }
+
+    private boolean managesFirewall(int pid, String arguments) throws IOException {
+        engine(pid, root, arguments);
+        var _ = servers("var/lib/docker");
+        boolean manages = resolver.managesFirewall();
+        Files.delete(root.resolve("proc/" + pid + "/comm"));
+        return manages;
+    }
+
+    @Test
     void anEngineInAContainerHasNoSay() throws IOException {
         Files.createDirectories(root.resolve("inner/var/lib/docker"));
         engine(7, root.resolve("inner"), "--dns 192.0.2.1");

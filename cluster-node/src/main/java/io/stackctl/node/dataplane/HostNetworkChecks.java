@@ -1,0 +1,70 @@
+package io.stackctl.node.dataplane;
+
+import io.stackctl.node.dataplane.routes.HostRoutes;
+import io.stackctl.node.dataplane.rules.EngineRules;
+import io.stackctl.node.dataplane.rules.PacketForwarding;
+import io.stackctl.node.dataplane.tunnel.HostProgram;
+import io.stackctl.node.dataplane.tunnel.Tunnels;
+import io.stackctl.node.dataplane.tunnel.Underlay;
+import io.stackctl.node.docker.network.Bridge;
+import io.stackctl.view.NetworkAssignment;
+import java.io.IOException;
+import java.net.NetworkInterface;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/** The checks behind the node conditions for the host's firewall, forwarding and routes. */
+public final class HostNetworkChecks {
+    /** Each check starts a few processes. */
+    public static final Duration INTERVAL = Duration.ofSeconds(10);
+
+    private static final Path INTERFACES = Path.of("/sys/class/net");
+
+    private final NodeNetwork network;
+    private final Supplier<List<NetworkAssignment>> assigned;
+    private final BooleanSupplier engineFirewall;
+
+    /** {@code engineFirewall} tells whether the engine is running and manages firewall rules. */
+    public HostNetworkChecks(
+            NodeNetwork network, Supplier<List<NetworkAssignment>> assigned, BooleanSupplier engineFirewall) {
+        this.network = network;
+        this.assigned = assigned;
+        this.engineFirewall = engineFirewall;
+    }
+
+    public Optional<String> firewall() throws IOException {
+        var own = network.restoreProblem();
+        return own.isEmpty() && engineFirewall.getAsBoolean()
+                ? EngineRules.find().problem(present())
+                : own;
+    }
+
+    public Optional<String> forwarding() throws IOException {
+        var devices = new ArrayList<String>();
+        present().forEach(bridge -> devices.add(Bridge.name(bridge.id())));
+        if (devices.isEmpty() && !engineFirewall.getAsBoolean()) {
+            // Nothing shows that this host is meant to forward packets.
+            return Optional.empty();
+        }
+        devices.add(Tunnels.TRANSIT);
+        return new PacketForwarding(HostProgram.find("nft"))
+                .problem(devices, Underlay.outward().map(NetworkInterface::getName));
+    }
+
+    public Optional<String> routes() throws IOException {
+        return new HostRoutes().conflict(present());
+    }
+
+    /** The node's networks whose bridges the engine has created. */
+    private List<NetworkAssignment> present() {
+        return assigned.get().stream()
+                .filter(one -> Files.exists(INTERFACES.resolve(Bridge.name(one.id()))))
+                .toList();
+    }
+}
