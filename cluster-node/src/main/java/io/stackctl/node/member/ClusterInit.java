@@ -12,6 +12,7 @@ import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.Trust;
 import io.stackctl.node.control.request.ClusterRequests;
 import io.stackctl.node.control.request.InitializeCluster;
+import io.stackctl.node.dataplane.routes.HostRoutes;
 import io.stackctl.node.docker.ContainerRuntime;
 import io.stackctl.node.docker.Owner;
 import io.stackctl.node.docker.network.HostNetworkScanner;
@@ -74,7 +75,7 @@ public final class ClusterInit {
                     1,
                     listen,
                     address,
-                    HostAddresses.dataPath(request.getDataPathAddress()));
+                    HostAddresses.dataPath(request.getDataPathAddress(), address));
         } catch (HostAddresses.InvalidAddressException unclear) {
             throw invalid(String.valueOf(unclear.getMessage()));
         } catch (IOException taken) {
@@ -123,7 +124,12 @@ public final class ClusterInit {
                 trust(request, life),
                 request.getAutolock() ? Optional.of(UnlockKey.create()) : Optional.empty(),
                 dataPathPort,
-                dataPathRange(request, pools, new HostNetworkScanner(Path.of("/")).besides(List.of())),
+                dataPathRange(
+                        request,
+                        pools,
+                        new HostNetworkScanner(Path.of("/"))
+                                .besides(List.of())
+                                .withRoutes(new HostRoutes().outsideMainTable(List.of()))),
                 request.getWireguardPort());
     }
 

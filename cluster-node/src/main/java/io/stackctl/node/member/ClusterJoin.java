@@ -43,7 +43,7 @@ public final class ClusterJoin {
         var managers = managers(request);
         var listen = listen(request);
         var address = address(request, listen);
-        var dataPath = dataPath(request);
+        var dataPath = dataPath(request, address);
         var availability = NodeCodec.toMessage(ClusterInit.availability(request.getAvailability()));
         try {
             NodeEndpoint.check(listen);
@@ -130,9 +130,9 @@ public final class ClusterJoin {
         }
     }
 
-    private static String dataPath(JoinClusterRequest request) throws StatusException {
+    private static String dataPath(JoinClusterRequest request, PeerAddress address) throws StatusException {
         try {
-            return HostAddresses.dataPath(request.getDataPathAddress());
+            return HostAddresses.dataPath(request.getDataPathAddress(), address);
         } catch (HostAddresses.InvalidAddressException unclear) {
             throw invalid(String.valueOf(unclear.getMessage()));
         }

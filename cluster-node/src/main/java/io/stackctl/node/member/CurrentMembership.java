@@ -41,6 +41,9 @@ public final class CurrentMembership implements AutoCloseable {
     private volatile Optional<Membership> membership = Optional.empty();
     private volatile Optional<LockedNode> locked = Optional.empty();
 
+    /** A suspended node is held like a locked one: it only enforces task leases. */
+    private volatile Optional<Suspension> suspension = Optional.empty();
+
     /** Work that may change the membership. */
     interface Change<R, E extends Exception> {
         R run() throws E, StoreException, InterruptedException;
@@ -77,15 +80,31 @@ public final class CurrentMembership implements AutoCloseable {
             LOG.info("this node is not part of a cluster");
         } else if (identity.isEmpty()) {
             services.shut();
+        } else {
+            resume(identity.get());
+        }
+        ready.countDown();
+    }
+
+    private void resume(NodeIdentity identity) throws StoreException {
+        suspension = Suspension.read(config.dataDirectory());
+        if (suspension.isPresent()) {
+            locked = Optional.of(LockedNode.of(config, engines, identity));
+            services.shut(suspension.get().text());
+            LOG.error("{}", suspension.get().text());
         } else if (UnlockKeyCredential.isMissing(config, keys)) {
-            locked = Optional.of(LockedNode.of(config, engines, identity.get()));
+            locked = Optional.of(LockedNode.of(config, engines, identity));
             services.lock();
             LOG.warn("this manager is locked and will not start any tasks; run stackctl swarm unlock and enter the "
                     + "unlock key");
         } else {
-            open(identity.get());
+            open(identity);
         }
-        ready.countDown();
+    }
+
+    /** The reason and the remedies, while another host has this node's identity. */
+    Optional<String> suspension() {
+        return suspension.map(Suspension::text);
     }
 
     /** Opens once {@link #resume} has run. */
@@ -98,7 +117,7 @@ public final class CurrentMembership implements AutoCloseable {
         return membership;
     }
 
-    /** The node's identity while the node is locked. */
+    /** The node's identity while the node is locked or suspended. */
     public Optional<NodeIdentity> locked() {
         return locked.map(LockedNode::identity);
     }
@@ -168,7 +187,17 @@ public final class CurrentMembership implements AutoCloseable {
 
     /** Continues at the addresses of the new identity. */
     void moved(NodeIdentity next) throws StoreException {
-        if (locked.isPresent()) {
+        if (suspension.isPresent()) {
+            services.startAgain();
+            locked.ifPresent(LockedNode::close);
+            locked = Optional.empty();
+            try {
+                resume(next);
+            } catch (StoreException | RuntimeException failed) {
+                fatal.exit("cannot resume this node's swarm membership: " + failed.getMessage(), failed);
+                throw failed;
+            }
+        } else if (locked.isPresent()) {
             locked = locked.map(node -> node.at(next));
         } else {
             reopenOrExit(membership.orElseThrow()::close, next, "cannot resume this node's swarm membership");
@@ -185,6 +214,7 @@ public final class CurrentMembership implements AutoCloseable {
     void departLocked() throws StoreException {
         var node = locked.orElseThrow();
         departures.begin(Departure.Reason.LEFT);
+        suspension = Optional.empty();
         locked = Optional.empty();
         node.leases().ifPresent(LockedLeases::giveUp);
         node.close();
@@ -220,6 +250,21 @@ public final class CurrentMembership implements AutoCloseable {
                     LOG.warn("the managers report that this node was removed from the swarm; stopping its tasks");
                     depart(member.get(), Departure.Reason.REMOVED);
                     var _ = departures.resume();
+                }
+                return membership;
+            });
+        }
+
+        @Override
+        public void duplicated(NodeId node, String reason) {
+            apply("suspend this node", () -> {
+                var member = membership.filter(now -> now.identity().node().equals(node));
+                if (member.isPresent()) {
+                    new Suspension(reason).write(config.dataDirectory());
+                    services.startAgain();
+                    member.get().close();
+                    resume(member.get().identity());
+                    membership = Optional.empty();
                 }
                 return membership;
             });

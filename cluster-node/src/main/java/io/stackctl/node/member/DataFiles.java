@@ -19,6 +19,16 @@ final class DataFiles {
         return dataDirectory.resolve(Membership.AGENT).resolve("published-ports");
     }
 
+    /** The file with the advertised address, once the host has been seen to have it. */
+    static Path seenAddress(Path dataDirectory) {
+        return dataDirectory.resolve(Membership.AGENT).resolve("seen-address");
+    }
+
+    /** The file that exists while another host has this node's identity. */
+    static Path suspension(Path dataDirectory) {
+        return dataDirectory.resolve(Membership.AGENT).resolve("suspended");
+    }
+
     /** The file with the last lease renewal. */
     static Path lease(Path dataDirectory) {
         return dataDirectory.resolve(Membership.AGENT).resolve("lease");

@@ -2,6 +2,7 @@ package io.stackctl.node.member;
 
 import io.stackctl.node.dataplane.tunnel.Underlay;
 import io.stackctl.node.trust.PeerAddress;
+import io.stackctl.spec.Ipv4Address;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
@@ -82,16 +83,20 @@ public final class HostAddresses {
 
     /**
      * Validates the data path address: a host address, or an interface whose address may change later. Empty means the
-     * advertise address.
+     * advertise address, which is also the only address that the host need not have, as behind NAT.
      */
-    static String dataPath(String said) throws InvalidAddressException {
+    static String dataPath(String said, PeerAddress advertised) throws InvalidAddressException {
         if (said.isEmpty()) {
             return "";
         }
         var address = face(said).isEmpty() ? said : of(said);
         if (!isOne(address) || all().stream().noneMatch(own -> own.address.equals(address))) {
+            if (said.equals(advertised.host()) && Ipv4Address.parse(said).isPresent()) {
+                return "";
+            }
             throw new InvalidAddressException(
-                    "invalid data path address " + said + ": specify an IPv4 address or interface name of this host");
+                    "invalid data path address " + said
+                            + ": specify an IPv4 address or interface name of this host; behind NAT, pass the public address as --advertise-addr");
         }
         return said;
     }

@@ -88,9 +88,10 @@ final class JoinConnectivityCheck {
                 .collect(Collectors.joining(", "));
         return lost.isEmpty()
                 ? Optional.empty()
-                : Optional.of("overlay network traffic does not pass between this node and " + names
-                        + ". Open UDP port " + reply.getPort()
-                        + " in both directions between all nodes. Behind NAT, join with --data-path-addr and an address "
-                        + "that the other nodes can reach. For details, run stackctl doctor on a manager");
+                : Optional.of(
+                        "overlay network traffic does not pass between this node and " + names
+                                + ". Open UDP port " + reply.getPort()
+                                + " in both directions between all nodes. Behind NAT, forward that port, and set "
+                                + "--advertise-addr to the public address; --data-path-addr selects another interface. For details, run stackctl doctor on a manager");
     }
 }

@@ -4,6 +4,7 @@ import io.grpc.BindableService;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusException;
 import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodeCondition;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.Revision;
@@ -18,6 +19,7 @@ import io.stackctl.node.control.ControlPlane;
 import io.stackctl.node.control.api.ImageDigests;
 import io.stackctl.node.control.request.InitializeCluster;
 import io.stackctl.node.dataplane.ClientPathFile;
+import io.stackctl.node.dataplane.HostNetworkChecks;
 import io.stackctl.node.dataplane.NodeNetwork;
 import io.stackctl.node.dataplane.dns.DnsServer;
 import io.stackctl.node.dataplane.dns.DnsSettings;
@@ -88,6 +90,7 @@ public final class Membership implements AutoCloseable {
     private final NodeEndpoint endpoint;
     private final JoinConnectivityCheck firstPackets;
     private final Agent agent;
+    private final LostAddressCheck lostAddress;
     private final List<Runnable> ends = new CopyOnWriteArrayList<>();
 
     /** Receives membership changes. The membership must not be closed on the calling thread. */
@@ -97,6 +100,9 @@ public final class Membership implements AutoCloseable {
 
         /** The node was removed from the cluster. */
         void removed(NodeId node);
+
+        /** Another host is connected with the node's identity. */
+        void duplicated(NodeId node, String reason);
     }
 
     private Membership(
@@ -156,7 +162,7 @@ public final class Membership implements AutoCloseable {
                         identity.incarnation(),
                         LogFormat.HIGHEST,
                         identity.address().toString()),
-                new GrpcManagerLink(managers),
+                new GrpcManagerLink(managers, reason -> changes.duplicated(identity.node(), reason)),
                 worker,
                 reporter,
                 runtime,
@@ -168,12 +174,25 @@ public final class Membership implements AutoCloseable {
                 PollIntervals.TUNNELS.toMillis(),
                 PollIntervals.TUNNELS.toMillis(),
                 TimeUnit.MILLISECONDS);
+        this.lostAddress = new LostAddressCheck(
+                identity, DataFiles.seenAddress(config.dataDirectory()), LostAddressCheck::isOfThisHost);
+        watchHostNetwork();
         agent.onRemoved(() -> changes.removed(identity.node()));
         var control = manager.map(ManagerRole::control);
         var news = new CertificateChangeListener(
                 manager.isPresent() ? identity.incarnation() : 0, changes::role, agent::certified);
         var renewal = new RenewalCall(identity.node(), control, managers);
         this.endpoint = new NodeEndpoint(identity, loops, certificates, certificate, control, renewal, news);
+    }
+
+    private void watchHostNetwork() {
+        var checks = new HostNetworkChecks(network, worker::networks, runtime::managesFirewall);
+        agent.conditions().watch(NodeCondition.Kind.FIREWALL, HostNetworkChecks.INTERVAL, checks::firewall);
+        agent.conditions().watch(NodeCondition.Kind.FORWARDING, HostNetworkChecks.INTERVAL, checks::forwarding);
+        agent.conditions().watch(NodeCondition.Kind.ROUTES, HostNetworkChecks.INTERVAL, () -> {
+            var lost = lostAddress.problem();
+            return lost.isPresent() ? lost : checks.routes();
+        });
     }
 
     /** Reads the role from the certificate. A node without a certificate is initializing a new cluster. */
@@ -329,7 +348,7 @@ public final class Membership implements AutoCloseable {
                 .setManager(managing())
                 .addAllManagerAddresses(managers.known());
         manager.ifPresent(role -> ManagerStatus.add(reply, identity.node(), role.state()));
-        certificate.problem().ifPresent(reply::setProblem);
+        certificate.problem().or(lostAddress::problem).ifPresent(reply::setProblem);
         EngineStatus.add(reply, runtime);
     }
 

@@ -25,6 +25,7 @@ import io.stackctl.wire.proto.RestoreOptionsMessage;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -61,6 +62,7 @@ public final class MembershipOperations {
 
     public void unlock(String unlockKey) throws StoreException, StatusException, InterruptedException {
         var _ = current.exclusively(() -> {
+            requireNotSuspended();
             if (current.locked().isEmpty()) {
                 throw DaemonRefusals.of(
                         current.get().isEmpty() ? "This node is not part of a swarm" : "swarm is not locked");
@@ -91,7 +93,10 @@ public final class MembershipOperations {
 
     public DaemonStatusReply status() throws InterruptedException {
         current.ready().await();
-        return DaemonStatus.of(config, engines, current.locked(), current.get(), departures.problem());
+        var suspension = current.suspension();
+        return suspension.isPresent()
+                ? DaemonStatus.of(config, engines, Optional.empty(), Optional.empty(), suspension)
+                : DaemonStatus.of(config, engines, current.locked(), current.get(), departures.problem());
     }
 
     public InitClusterReply init(InitClusterRequest request)
@@ -192,6 +197,7 @@ public final class MembershipOperations {
 
     private List<String> leaveLocked(boolean force) throws StoreException, StatusException {
         if (!force) {
+            requireNotSuspended();
             throw DaemonRefusals.of(
                     "Swarm is encrypted and locked. Please unlock it first or use `--force` to ignore this message.");
         }
@@ -199,7 +205,15 @@ public final class MembershipOperations {
         return departures.finish(DisasterLimits.LOCKED_LEAVE_GRACE, true, false);
     }
 
+    private void requireNotSuspended() throws StatusException {
+        var suspension = current.suspension();
+        if (suspension.isPresent()) {
+            throw DaemonRefusals.of(suspension.get());
+        }
+    }
+
     private void requireUnlocked() throws StatusException {
+        requireNotSuspended();
         if (current.locked().isPresent()) {
             throw DaemonRefusals.of(SwitchedServices.LOCKED);
         }

@@ -7,6 +7,7 @@ import io.stackctl.node.store.StoreException;
 import io.stackctl.node.trust.PeerAddress;
 import io.stackctl.wire.proto.MoveNodeRequest;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
 
@@ -27,7 +28,7 @@ public record NodeMove(NodeIdentity identity, Optional<PeerAddress> manager, Opt
             return new NodeMove(
                     request.getDataPathAddress().isEmpty()
                             ? next
-                            : next.withDataPath(HostAddresses.dataPath(request.getDataPathAddress())),
+                            : next.withDataPath(HostAddresses.dataPath(request.getDataPathAddress(), next.address())),
                     manager(request),
                     ports(request));
         } catch (HostAddresses.InvalidAddressException unclear) {
@@ -84,6 +85,9 @@ public record NodeMove(NodeIdentity identity, Optional<PeerAddress> manager, Opt
             if (manager.isPresent()) {
                 KnownManagers.write(config.dataDirectory().resolve(Membership.MANAGERS), List.of(manager.get()));
             }
+            // The operator vouches for this host and its address.
+            Files.deleteIfExists(DataFiles.seenAddress(config.dataDirectory()));
+            Files.deleteIfExists(DataFiles.suspension(config.dataDirectory()));
             if (ports.isPresent()) {
                 new ClientPathFile(DataFiles.clientPath(config.dataDirectory())).set(ports.get());
             }

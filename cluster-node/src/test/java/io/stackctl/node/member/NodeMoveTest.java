@@ -48,6 +48,16 @@ class NodeMoveTest {
     }
 
     @Test
+    void behindNatTheDataPathAddressMayBeTheAdvertisedOne() throws Exception {
+        var here = node("0.0.0.0:2377", ":2377");
+        var request = MoveNodeRequest.newBuilder().setDataPathAddress("203.0.113.7");
+        assertThatThrownBy(() -> NodeMove.of(request.build(), here)).hasMessageContaining("behind NAT");
+        assertThat(NodeMove.of(request.setAdvertiseAddress("203.0.113.7").build(), here)
+                        .identity())
+                .isEqualTo(node("0.0.0.0:2377", "203.0.113.7:2377"));
+    }
+
+    @Test
     void whatIsNoAddressIsRefused() {
         var here = node("0.0.0.0:2377", "192.0.2.1:2377");
         var nowhere =

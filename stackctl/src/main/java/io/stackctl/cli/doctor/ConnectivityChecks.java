@@ -133,8 +133,8 @@ public final class ConnectivityChecks {
                                 + ", in both the host's and the provider's firewall"
                         : "open the port on " + others + " to " + addresses(new TreeSet<>(List.of(trouble.machine())))
                                 + ", and on " + machine
-                                + " to those nodes, in both the hosts' and the provider's firewalls; behind NAT, specify an "
-                                + "address that the other nodes can reach: swarm join --data-path-addr");
+                                + " to those nodes, in both the hosts' and the provider's firewalls; behind NAT, forward the "
+                                + "port and advertise the public address: swarm update --advertise-addr");
     }
 
     private Finding small(PathFailures trouble) {

@@ -106,6 +106,9 @@ public final class DoctorCommand implements Callable<Integer> {
                                 "version " + daemon + ", but the CLI is version " + Build.THIS,
                                 "restart the daemon after an upgrade"));
         found.add(engine(status));
+        if (status.active() && !status.problem().isEmpty()) {
+            found.add(Finding.fail("this node", status.problem(), "correct this before the findings below"));
+        }
         if (context.host() instanceof HostAddress.Unix) {
             found.addAll(new KernelChecks(Path.of("/proc"), Path.of("/sys")).run(status.processId()));
             found.addAll(routes(client, status));
@@ -165,6 +168,9 @@ public final class DoctorCommand implements Callable<Integer> {
             found.addAll(FilterChecks.of(nodes.nodes()));
             var networks = client.networks().list();
             found.addAll(OverlapChecks.of(nodes.nodes(), networks));
+            status.swarm()
+                    .ifPresent(swarm ->
+                            found.addAll(OverlapChecks.ofNeighborhoods(nodes.nodes(), networks, swarm.addressPools())));
             if (admin) {
                 found.addAll(adminOnly(HostChecks.CHECK, () -> hosts(client, nodes, networks)));
             }

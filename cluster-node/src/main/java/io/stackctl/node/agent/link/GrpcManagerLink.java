@@ -22,11 +22,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** A {@link ManagerLink} over gRPC. */
 public final class GrpcManagerLink implements ManagerLink {
     private final ManagerChannels channels;
+    private final Consumer<String> onDuplicate;
 
     /** Creates a link to a single manager. The caller owns the channel. */
     public GrpcManagerLink(Supplier<? extends Channel> channel) {
@@ -34,14 +36,20 @@ public final class GrpcManagerLink implements ManagerLink {
     }
 
     public GrpcManagerLink(ManagerChannels channels) {
+        this(channels, _ -> {});
+    }
+
+    /** {@code onDuplicate} receives the leader's message if another host is connected with this node's identity. */
+    public GrpcManagerLink(ManagerChannels channels, Consumer<String> onDuplicate) {
         this.channels = channels;
+        this.onDuplicate = onDuplicate;
     }
 
     @Override
     public Session open() {
         var arrivals = new InboundActivityTracer();
         var stub = AgentsGrpc.newBlockingV2Stub(channels.current()).withInterceptors(arrivals);
-        return new GrpcSession(stub.session(), arrivals, channels);
+        return new GrpcSession(stub.session(), arrivals);
     }
 
     @Override
@@ -86,23 +94,18 @@ public final class GrpcManagerLink implements ManagerLink {
                 status.getCode() + (description == null ? "" : ": " + description), failure, removal(failure));
     }
 
-    private static final class GrpcSession implements Session {
+    private final class GrpcSession implements Session {
         private final BlockingClientCall<AgentMessage, ManagerMessage> call;
         private final InboundActivityTracer arrivals;
-        private final ManagerChannels channels;
 
         /** The silence after which the manager counts as lost. */
         private volatile Duration patience = Limits.MANAGER_SILENCE;
 
         private volatile boolean welcomed;
 
-        GrpcSession(
-                BlockingClientCall<AgentMessage, ManagerMessage> call,
-                InboundActivityTracer arrivals,
-                ManagerChannels channels) {
+        GrpcSession(BlockingClientCall<AgentMessage, ManagerMessage> call, InboundActivityTracer arrivals) {
             this.call = call;
             this.arrivals = arrivals;
-            this.channels = channels;
         }
 
         @Override
@@ -158,6 +161,9 @@ public final class GrpcManagerLink implements ManagerLink {
         }
 
         private LinkBroken ended(StatusException failure) {
+            if (failure.getStatus().getCode() == Status.Code.ALREADY_EXISTS) {
+                onDuplicate.accept(String.valueOf(failure.getStatus().getDescription()));
+            }
             if (!welcomed && failure.getStatus().getCode() == Status.Code.UNAVAILABLE) {
                 channels.declined(leader(failure));
             } else {

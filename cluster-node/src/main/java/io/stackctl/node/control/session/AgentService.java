@@ -73,6 +73,7 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
     private final ConcurrentMap<NodeId, NodeClockMessage> clocks = new ConcurrentHashMap<>();
     private final AssignmentSlots slots = AssignmentSlots.forThisHost();
     private final AtomicLong numbers = new AtomicLong();
+    private final DuplicateNodes duplicates = new DuplicateNodes(System::nanoTime);
     private final ConnectivityCheck survey = new ConnectivityCheck(this::probe, new RandomIds());
     private final HostSurvey hosts = new HostSurvey(this::ask);
 
@@ -239,11 +240,16 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
             if (known.isEmpty()) {
                 throw Removal.refusal(node, publisher.state());
             }
+            var holder = session(node).flatMap(AgentSession::holder);
+            if (holder.isPresent()) {
+                duplicates.admit(node, Caller.host(caller), holder.get());
+            }
             var description = description(hello.getDescription());
             var local = caller instanceof Caller.Local;
             var peer = new AgentSession.Peer(
                     node,
                     !local,
+                    Caller.host(caller),
                     hello.getTakesPieces(),
                     hello.getTakesCommands(),
                     hello.getTakesHostQuestions(),

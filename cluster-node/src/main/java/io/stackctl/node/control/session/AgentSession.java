@@ -26,6 +26,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
 /*
@@ -44,6 +45,8 @@ public final class AgentSession {
     /** Nodes with an older log format give up on a manager after {@link Limits#MANAGER_SILENCE}, whatever the interval. */
     private static final int SLOW_HEARTBEAT_FORMAT = 7;
 
+    private static final Duration MESSAGE_PAUSE = Duration.ofMillis(100);
+
     private final NodeId node;
     private final AssignmentFeed assignments;
     private final MembershipFeed standing;
@@ -53,6 +56,7 @@ public final class AgentSession {
     private final AssignmentSlots slots;
     private final Outbox<ManagerMessage> outbox;
     private final boolean remote;
+    private final String source;
     private final boolean takesCommands;
     private final boolean takesHostQuestions;
     private final int formats;
@@ -71,10 +75,14 @@ public final class AgentSession {
     private volatile long heardAt = System.nanoTime();
     private final HeartbeatInterval pace;
 
+    /** The number of messages that arrived after a pause, and so were not waiting in a backlog. */
+    private final AtomicLong freshMessages = new AtomicLong();
+
     /**
      * The node at the other end, and its capabilities.
      *
      * @param remote whether the node is on another host, where silence may be the only sign that it is gone
+     * @param source the address that it connects from; empty for this manager's own agent
      * @param takesPieces whether it accepts secrets and configs in chunks
      * @param takesCommands whether it can run commands in containers
      * @param takesHostQuestions whether it responds to host queries
@@ -83,6 +91,7 @@ public final class AgentSession {
     public record Peer(
             NodeId node,
             boolean remote,
+            String source,
             boolean takesPieces,
             boolean takesCommands,
             boolean takesHostQuestions,
@@ -103,6 +112,7 @@ public final class AgentSession {
             Function<NodeId, Optional<Integer>> votesAs) {
         this.standing = new MembershipFeed(votesAs);
         this.remote = peer.remote();
+        this.source = peer.source();
         this.takesCommands = peer.takesCommands();
         this.takesHostQuestions = peer.takesHostQuestions();
         this.formats = peer.formats();
@@ -169,7 +179,15 @@ public final class AgentSession {
 
     /** Records that a message from the node is being handled. Its next messages wait meanwhile, so it is not silent. */
     void hearing() {
+        if (silence().compareTo(MESSAGE_PAUSE) >= 0) {
+            freshMessages.incrementAndGet();
+        }
         hearing = true;
+    }
+
+    /** Describes this session while it is open, for the check against a second host with the node's identity. */
+    Optional<DuplicateNodes.Holder> holder() {
+        return open() ? Optional.of(new DuplicateNodes.Holder(number, source, freshMessages.get())) : Optional.empty();
     }
 
     /** Records that a message from the node has been handled. */
