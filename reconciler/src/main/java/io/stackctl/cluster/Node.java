@@ -342,7 +342,10 @@ public record Node(
 
     /** Whether new tasks can be scheduled on the node. */
     public boolean takesNewTasks() {
-        return status.state() == State.READY && availability == Availability.ACTIVE && !behind();
+        return status.state() == State.READY
+                && availability == Availability.ACTIVE
+                && !behind()
+                && !has(NodeCondition.Kind.DISK_FULL);
     }
 
     /** Whether the node is out of sync and the cluster no longer waits for it. */

@@ -44,6 +44,16 @@ public final class NodeDetails {
                         .put("Leader", Value.of(seen.leader()))
                         .text("Reachability", seen.reachable() ? "reachable" : "unreachable")
                         .put("Addr", Value.of(node.status().address()))));
+        if (trust.isEmpty()) {
+            // Only for the CLI's output: Docker's tools do not know this field.
+            fields.objects(
+                    "Conditions",
+                    node.conditions(),
+                    condition -> new Fields()
+                            .text("Kind", condition.kind().label())
+                            .text("Message", condition.message())
+                            .text("Since", condition.since().toString()));
+        }
         return fields;
     }
 

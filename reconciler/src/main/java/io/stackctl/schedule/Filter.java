@@ -1,5 +1,6 @@
 package io.stackctl.schedule;
 
+import io.stackctl.cluster.NodeCondition;
 import java.util.ArrayList;
 
 /**
@@ -7,6 +8,19 @@ import java.util.ArrayList;
  * rejects a node is reported. Filters are stateless.
  */
 enum Filter {
+    /** Names one cause for which {@link #READY} also rejects a node. */
+    DISK("disk full on 1 node", "disk full on %d nodes") {
+        @Override
+        boolean passes(Demand demand, NodeCandidate candidate) {
+            var node = candidate.node();
+            return !node.has(NodeCondition.Kind.DISK_FULL) || !node.keepsTasks();
+        }
+
+        @Override
+        String reason(Demand demand, NodeCandidate candidate) {
+            return "its disk is full";
+        }
+    },
     READY("1 node not available for new tasks", "%d nodes not available for new tasks") {
         @Override
         boolean passes(Demand demand, NodeCandidate candidate) {

@@ -47,7 +47,8 @@ final class Filters {
     /** Whether an empty node could run the task. Prepares the load-independent filters once, for use on many nodes. */
     static Predicate<NodeCandidate> suits(Demand demand) {
         var constraints = Constraints.all(demand.placement().constraints());
-        return candidate -> Filter.READY.passes(demand, candidate)
+        return candidate -> Filter.DISK.passes(demand, candidate)
+                && Filter.READY.passes(demand, candidate)
                 && Filter.ENGINE.passes(demand, candidate)
                 && Filter.VERSION.passes(demand, candidate)
                 && Filter.PLUGINS.passes(demand, candidate)

@@ -5,6 +5,7 @@ import io.stackctl.cluster.Node;
 /**
  * A node as a candidate for the tasks of one service. Better candidates sort first, following Docker's ranking: nodes
  * where the service keeps failing come last, and the rest are ordered by the service's task count, then by total load.
+ * Nodes with conditions come after all others on which the service does not keep failing.
  */
 final class NodeCandidate implements Comparable<NodeCandidate> {
     /** The number of recent failures at which a node is avoided. */
@@ -14,13 +15,16 @@ final class NodeCandidate implements Comparable<NodeCandidate> {
     private final ServiceLoad service;
     private final int failures;
     private final boolean secluded;
+    private final boolean impaired;
     private int serviceTasks;
 
     /**
      * {@code secluded} is true if a task on this node could not reach other nodes on one of the service's networks.
      * Such a node is the last choice, because all later tasks would have to run on it too.
      */
-    NodeCandidate(NodeLoad load, ServiceLoad service, int serviceTasks, int failures, boolean secluded) {
+    NodeCandidate(
+            NodeLoad load, ServiceLoad service, int serviceTasks, int failures, boolean secluded, boolean impaired) {
+        this.impaired = impaired;
         this.secluded = secluded;
         this.load = load;
         this.service = service;
@@ -40,6 +44,11 @@ final class NodeCandidate implements Comparable<NodeCandidate> {
         return serviceTasks;
     }
 
+    /** Whether nothing speaks against the node except its load. */
+    boolean preferred() {
+        return !secluded && failures == 0 && !impaired;
+    }
+
     void take(Demand demand) {
         load.take(demand, true);
         service.add(load.index(), 1);
@@ -53,6 +62,9 @@ final class NodeCandidate implements Comparable<NodeCandidate> {
         }
         if (failures != other.failures) {
             return Integer.compare(failures, other.failures);
+        }
+        if (impaired != other.impaired) {
+            return impaired ? 1 : -1;
         }
         if (serviceTasks != other.serviceTasks) {
             return Integer.compare(serviceTasks, other.serviceTasks);

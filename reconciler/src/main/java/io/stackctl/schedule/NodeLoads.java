@@ -2,6 +2,7 @@ package io.stackctl.schedule;
 
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodeCondition;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.SpecKey;
@@ -29,6 +30,7 @@ public final class NodeLoads {
     private final Map<Demand, BitSet> suitable = new LinkedHashMap<>();
     private final TreeMap<ServiceId, ServiceLoad> services = new TreeMap<>();
     private final TreeMap<String, Partition> partitions = new TreeMap<>();
+    private final BitSet impaired = new BitSet();
     private final TaskTable tasks;
     private final Instant now;
     private final Demands demands;
@@ -43,6 +45,30 @@ public final class NodeLoads {
             nodes.add(load);
             byId.put(node.id(), load);
         }
+        findImpaired();
+    }
+
+    /**
+     * Nodes compare their clocks with the leader's. If most of them disagree with it, the leader's clock is the wrong
+     * one, and avoiding them would put every new task on the leader.
+     */
+    private void findImpaired() {
+        long skewed = nodes.stream()
+                .filter(load -> load.node().has(NodeCondition.Kind.CLOCK))
+                .count();
+        boolean clockCounts = 2 * skewed < nodes.size();
+        for (var load : nodes) {
+            for (var condition : load.node().conditions()) {
+                if (clockCounts || condition.kind() != NodeCondition.Kind.CLOCK) {
+                    impaired.set(load.index());
+                }
+            }
+        }
+    }
+
+    /** Whether the scheduler avoids any node for its conditions. */
+    boolean anyImpaired() {
+        return !impaired.isEmpty();
     }
 
     /** Computes the current loads in one pass over all tasks. {@code now} determines which failures are recent. */
@@ -70,7 +96,9 @@ public final class NodeLoads {
 
     private static Node up(Node node) {
         var status = new Node.NodeStatus(Node.State.READY, "", node.status().address());
-        return node.with(status, node.updatedAt()).with(Node.Availability.ACTIVE, node.updatedAt());
+        return node.with(status, node.updatedAt())
+                .with(Node.Availability.ACTIVE, node.updatedAt())
+                .withConditions(List.of(), node.updatedAt());
     }
 
     /** The nodes in ID order. */
@@ -141,7 +169,7 @@ public final class NodeLoads {
     }
 
     ServiceCandidates candidatesFor(SpecKey spec) {
-        return new ServiceCandidates(service(spec.service()), spec.version(), demand(spec));
+        return new ServiceCandidates(service(spec.service()), spec.version(), demand(spec), impaired);
     }
 
     /** Like {@link Filters#suits}, but evaluated once per node for all specs with equal demands. */

@@ -6,6 +6,7 @@ import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskKey;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Resources;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -37,14 +38,33 @@ public final class Scheduler {
 
     /** Places one task on the best of the eligible nodes, and adds it to the loads. Empty if none can take it. */
     public static Optional<NodeId> placeOne(NodeLoads loads, SpecKey spec, Predicate<NodeId> eligible) {
-        var demand = loads.demand(spec);
-        return SpreadBranch.over(
-                        loads.partition(demand.placement().preferences()),
-                        loads.candidatesFor(spec),
-                        loads.suits(spec, demand)
-                                .and(load -> eligible.test(load.node().id())))
-                .take(demand)
-                .map(candidate -> candidate.node().id());
+        return spread(loads, spec, loads.demand(spec), eligible, 1).stream().findFirst();
+    }
+
+    /**
+     * Places up to {@code count} tasks and returns their nodes. The ranking of candidates applies only within a branch
+     * of the spread preferences, so a first pass keeps tasks out of branches in which every node has a condition.
+     */
+    private static List<NodeId> spread(
+            NodeLoads loads, SpecKey spec, Demand demand, Predicate<NodeId> eligible, int count) {
+        var preferences = demand.placement().preferences();
+        var candidates = loads.candidatesFor(spec);
+        var suits =
+                loads.suits(spec, demand).and(load -> eligible.test(load.node().id()));
+        var passes = loads.anyImpaired() && !preferences.isEmpty()
+                ? List.of(suits.and(load -> candidates.of(load).preferred()), suits)
+                : List.of(suits);
+        var chosen = new ArrayList<NodeId>();
+        for (var pass : passes) {
+            var root = SpreadBranch.over(loads.partition(preferences), candidates, pass);
+            for (var candidate = root.take(demand); candidate.isPresent(); candidate = root.take(demand)) {
+                chosen.add(candidate.get().node().id());
+                if (chosen.size() == count) {
+                    return chosen;
+                }
+            }
+        }
+        return chosen;
     }
 
     /** Whether the node can run each of the specs, and has room for the given numbers of their tasks at once. */
@@ -118,16 +138,13 @@ public final class Scheduler {
         if (free.isEmpty()) {
             return;
         }
-        var partition = loads.partition(group.demand().placement().preferences());
-        var root = SpreadBranch.over(
-                partition, loads.candidatesFor(group.key()), loads.suits(group.key(), group.demand()));
         int placed = 0;
-        for (var candidate = root.take(group.demand()); candidate.isPresent(); candidate = root.take(group.demand())) {
-            nodes.put(free.get(placed), candidate.get().node().id());
+        for (var node : spread(loads, group.key(), group.demand(), _ -> true, free.size())) {
+            nodes.put(free.get(placed), node);
             placed++;
-            if (placed == free.size()) {
-                return;
-            }
+        }
+        if (placed == free.size()) {
+            return;
         }
         var reason = Rejections.among(group.demand(), loads.candidates(group.key()));
         free.subList(placed, free.size()).forEach(task -> reasons.put(task, reason));

@@ -1,14 +1,18 @@
 package io.stackctl.schedule;
 
 import io.stackctl.cluster.SpecVersion;
+import java.util.BitSet;
 
 /** Turns nodes into candidates for the tasks of one spec. */
 final class ServiceCandidates {
     private final ServiceLoad service;
     private final SpecVersion version;
     private final boolean encrypted;
+    private final BitSet impaired;
 
-    ServiceCandidates(ServiceLoad service, SpecVersion version, Demand demand) {
+    /** {@code impaired} holds the indexes of the nodes to avoid for their conditions. */
+    ServiceCandidates(ServiceLoad service, SpecVersion version, Demand demand, BitSet impaired) {
+        this.impaired = impaired;
         this.service = service;
         this.version = version;
         this.encrypted = !demand.encrypted().isEmpty();
@@ -16,12 +20,17 @@ final class ServiceCandidates {
 
     NodeCandidate of(NodeLoad node) {
         return new NodeCandidate(
-                node, service, service.tasks(node.index()), service.failures(version, node.index()), isSecluded(node));
+                node,
+                service,
+                service.tasks(node.index()),
+                service.failures(version, node.index()),
+                isSecluded(node),
+                impaired.get(node.index()));
     }
 
-    /** Whether the node ranks by its load alone: the service has had no task or failure there, and can use its networks. */
+    /** Whether the node ranks by its load alone: it is not avoided, and the service has had no task or failure there. */
     boolean isFresh(NodeLoad node) {
-        return !service.hasUsed(node.index()) && !isSecluded(node);
+        return !service.hasUsed(node.index()) && !isSecluded(node) && !impaired.get(node.index());
     }
 
     private boolean isSecluded(NodeLoad node) {

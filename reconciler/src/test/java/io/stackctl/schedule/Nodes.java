@@ -2,6 +2,7 @@ package io.stackctl.schedule;
 
 import io.stackctl.cluster.DataPath;
 import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodeCondition;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Platform;
@@ -133,5 +134,9 @@ final class Nodes {
 
     static Node at(Node node, String address) {
         return node.with(new Node.NodeStatus(Node.State.READY, "", address), Instant.EPOCH);
+    }
+
+    static Node with(Node node, NodeCondition.Kind kind) {
+        return node.withConditions(List.of(new NodeCondition(kind, "a problem", Instant.EPOCH)), Instant.EPOCH);
     }
 }

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodeCondition;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.SpecKey;
@@ -116,6 +117,10 @@ class SchedulerPropertiesTest {
                 case 2 -> Nodes.on(node, "linux", "aarch64");
                 default -> node;
             };
+            if (random.nextInt(5) == 0) {
+                var kinds = NodeCondition.Kind.values();
+                nodes[i] = Nodes.with(nodes[i], kinds[random.nextInt(kinds.length)]);
+            }
         }
         return nodes;
     }

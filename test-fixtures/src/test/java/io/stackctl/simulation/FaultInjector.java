@@ -2,6 +2,7 @@ package io.stackctl.simulation;
 
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodeCondition;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Progress;
 import io.stackctl.spec.Mode;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SplittableRandom;
 
 /** Injects faults and service changes at random times until a deadline, then clears all faults. */
 final class FaultInjector {
@@ -49,6 +51,7 @@ final class FaultInjector {
         world.after(world.between(1_000, 12_000), () -> {
             if (world.now.isBefore(end)) {
                 strike();
+                condition();
                 next();
             }
         });
@@ -66,6 +69,25 @@ final class FaultInjector {
             case 10 -> loseEngine();
             default -> removeNode();
         }
+    }
+
+    /** Has its own random source, so that a seed's other faults stay the same. */
+    private void condition() {
+        var random = new SplittableRandom(world.now.toEpochMilli() * 31 + end.toEpochMilli());
+        if (random.nextInt(4) > 0) {
+            return;
+        }
+        var nodes = nodes();
+        var node = nodes.get(random.nextInt(nodes.size())).id();
+        var kinds = NodeCondition.Kind.values();
+        var kind = random.nextBoolean() ? NodeCondition.Kind.DISK_FULL : kinds[random.nextInt(kinds.length)];
+        world.coverage.hit(kind == NodeCondition.Kind.DISK_FULL ? Fault.DISK_FULL : Fault.NODE_CONDITION);
+        world.setConditions(node, kind);
+        world.after(Duration.ofSeconds(10 + random.nextInt(40)), () -> {
+            if (world.now.isBefore(end)) {
+                world.setConditions(node);
+            }
+        });
     }
 
     private List<Node> nodes() {
@@ -248,6 +270,7 @@ final class FaultInjector {
             }
             agent.engine.returns();
             world.leader.request(new Change.PutNode(node.with(Node.Availability.ACTIVE, world.now)
+                    .withConditions(List.of(), world.now)
                     .with(description(node, node.description().engine().or(() -> engine)), world.now)
                     .with(
                             new Node.NodeStatus(

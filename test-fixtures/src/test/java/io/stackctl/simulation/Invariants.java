@@ -27,6 +27,7 @@ final class Invariants {
                 new LeasedSlotRunsOnce(),
                 new DrainedBeforeStop(),
                 new NodeCapacityRespected(),
+                new FullDiskGetsNoTasks(),
                 new EncryptedTogether(),
                 new UniqueAddresses(),
                 new ReachableBeforeStart(),

@@ -51,6 +51,7 @@ final class OperatorScenario {
                     new TaskFieldOwnership(),
                     new OneTaskPerSlot(),
                     new NodeCapacityRespected(),
+                    new FullDiskGetsNoTasks(),
                     new UniqueAddresses(),
                     new SpecsExist(),
                     new PreDeployFirst(),

@@ -8,6 +8,7 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.DataPath;
 import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodeCondition;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
@@ -17,6 +18,7 @@ import io.stackctl.spec.Ipv4Address;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -157,6 +159,17 @@ final class World {
         var description = node.description().with(Optional.of(path)).withServiceAddresses(number % 2 == 0);
         var transit = new Ipv4Address(FIRST_TRANSIT.bits() + number);
         leader.request(new Change.PutNode(node.with(transit).with(description, now)));
+    }
+
+    /** The node's agent reports exactly these conditions. */
+    void setConditions(NodeId id, NodeCondition.Kind... kinds) {
+        var conditions = Arrays.stream(kinds)
+                .map(kind -> new NodeCondition(kind, "simulated", now))
+                .toList();
+        leader.asked()
+                .nodes()
+                .get(id)
+                .ifPresent(node -> leader.request(new Change.PutNode(node.withConditions(conditions, now))));
     }
 
     /** Returns all tasks, cached per state. */
