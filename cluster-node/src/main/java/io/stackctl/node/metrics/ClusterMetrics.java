@@ -28,6 +28,7 @@ final class ClusterMetrics {
 
     private void add(MetricsBuilder page) {
         page.gauges("nodes", "Number of nodes, by role, state and availability.", nodes())
+                .gauges("node_condition", "1 for each condition of a node, by node and kind.", conditions())
                 .gauges(
                         "stacks",
                         "Stacks.",
@@ -82,6 +83,23 @@ final class ClusterMetrics {
                         1L,
                         Long::sum));
         return nodes;
+    }
+
+    private Map<Labels, Long> conditions() {
+        var conditions = new HashMap<Labels, Long>();
+        for (var node : state.nodes()) {
+            node.conditions()
+                    .forEach(condition -> conditions.put(
+                            Labels.of(
+                                    "node",
+                                    node.description().hostname(),
+                                    "node_id",
+                                    node.id().value(),
+                                    "kind",
+                                    condition.kind().label()),
+                            1L));
+        }
+        return conditions;
     }
 
     private Map<Labels, Long> tasks() {

@@ -4,6 +4,7 @@ import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.ClusterException;
 import io.stackctl.cli.client.Responses;
 import io.stackctl.cli.client.ServiceState;
+import io.stackctl.cli.listing.NodeConditions;
 import io.stackctl.cli.listing.OutOfSyncNodes;
 import io.stackctl.cli.listing.TaskRows;
 import io.stackctl.cli.output.Listing;
@@ -58,6 +59,7 @@ public final class TaskListOptions {
                 TaskRows.warnings(tasks, exact, options)
                         .forEach(warning -> context.tell("WARNING: " + warning.names() + ": " + warning.text()));
                 OutOfSyncNodes.warnings(tasks.nodes()).forEach(context::tell);
+                NodeConditions.warnings(tasks.nodes(), tasks.services()).forEach(context::tell);
                 HeldUpdates.notes(tasks.services()).forEach(context::tell);
                 NextRuns.notes(tasks.services(), context.clock().instant()).forEach(context::tell);
             }

@@ -66,6 +66,13 @@ final class ClusterSnapshot {
                 .put("availability", JsonValues.word(node.availability()))
                 .put("message", Value.of(OutOfSyncNodes.statusMessage(node)))
                 .put("outOfSync", Value.of(Lag.of(node) != Lag.NONE))
+                .put(
+                        "conditions",
+                        JsonValues.list(node.conditions().stream()
+                                .map(condition -> new Fields()
+                                        .put("kind", Value.of(condition.kind().label()))
+                                        .put("message", Value.of(condition.message()))
+                                        .put("since", JsonValues.time(condition.since())))))
                 .put("unreachable", Value.of(members.silent().contains(id)))
                 .put("address", Value.of(node.status().address()))
                 .put("cpus", new Value.Decimal(description.nanoCpus() / 1e9))

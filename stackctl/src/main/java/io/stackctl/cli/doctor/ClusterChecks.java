@@ -4,6 +4,7 @@ import io.stackctl.cli.client.Responses;
 import io.stackctl.cli.listing.OutOfSyncNodes;
 import io.stackctl.cluster.Lag;
 import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodeCondition;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -44,6 +45,7 @@ public final class ClusterChecks {
         found.addAll(down());
         found.addAll(behind());
         found.addAll(engines());
+        found.addAll(ConditionChecks.of(nodes.nodes()));
         found.add(formats());
         managers().stream()
                 .filter(node -> !node.id().value().equals(nodes.self()))
@@ -130,7 +132,8 @@ public final class ClusterChecks {
     private List<Finding> engines() {
         return nodes.nodes().stream()
                 .filter(node -> node.status().state() == Node.State.READY
-                        && node.description().engine().isEmpty())
+                        && node.description().engine().isEmpty()
+                        && !node.has(NodeCondition.Kind.ENGINE))
                 .map(node -> Finding.fail(
                         "node " + name(node),
                         "its Docker Engine is not responding",

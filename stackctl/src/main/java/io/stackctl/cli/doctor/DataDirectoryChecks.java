@@ -64,10 +64,10 @@ public final class DataDirectoryChecks {
     private Finding space(long free) {
         var text = (free >> 20) + " MiB free for " + folder;
         if (free < Limits.FREE_FAIL) {
-            return Finding.fail("disk space", text, "free up disk space: the daemon stops when the disk is full");
+            return Finding.fail("disk space", text, "free up disk space: a node with a full disk gets no new tasks");
         }
         return free < Limits.FREE_WARN
-                ? Finding.warn("disk space", text, "free up disk space soon: the daemon stops when the disk is full")
+                ? Finding.warn("disk space", text, "free up disk space soon: a node with a full disk gets no new tasks")
                 : Finding.ok("disk space", text);
     }
 

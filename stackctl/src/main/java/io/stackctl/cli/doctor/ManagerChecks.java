@@ -3,6 +3,7 @@ package io.stackctl.cli.doctor;
 import io.stackctl.cli.client.Diagnosis;
 import io.stackctl.cli.client.Responses;
 import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodeCondition;
 import io.stackctl.cluster.Quarantine;
 import io.stackctl.cluster.Workload;
 import java.time.Duration;
@@ -96,12 +97,16 @@ public final class ManagerChecks {
         }
         sessions(second, found);
         second.others().forEach(other -> other.reply().ifPresent(reply -> sessions(reply, found)));
-        return found.isEmpty()
+        return found.isEmpty() && nodes.nodes().stream().noneMatch(node -> node.has(NodeCondition.Kind.CLOCK))
                 ? List.of(Finding.ok("clocks", "clocks differ by less than " + Limits.CLOCKS.toSeconds() + " s"))
                 : found;
     }
 
+    /** These readings date from the start of each session, so a node's own, current check supersedes them. */
     private void sessions(Diagnosis manager, List<Finding> found) {
+        if (nodes.nodes().stream().allMatch(node -> node.description().formats() >= NodeCondition.FORMAT)) {
+            return;
+        }
         for (var clock : manager.clocks()) {
             compare(manager.node(), clock.manager(), clock.node(), clock.there(), found);
         }

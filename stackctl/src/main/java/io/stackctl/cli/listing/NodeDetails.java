@@ -56,6 +56,13 @@ public final class NodeDetails {
                 .append(Cells.capital(node.availability()))
                 .append('\n');
         text.append(" Address:\t\t").append(host(node.status().address())).append('\n');
+        if (!node.conditions().isEmpty()) {
+            text.append("Conditions:\n");
+            node.conditions()
+                    .forEach(condition -> text.append(" - ")
+                            .append(NodeConditions.withStart(condition))
+                            .append('\n'));
+        }
         if (node.role() == Node.Role.MANAGER) {
             text.append("Manager Status:\n Address:\t\t")
                     .append(node.status().address())

@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Rows of {@code stackctl node ls}. */
 public final class NodeRows {
@@ -38,7 +39,9 @@ public final class NodeRows {
             "TLSStatus",
             "TLS STATUS",
             "EngineVersion",
-            "ENGINE VERSION");
+            "ENGINE VERSION",
+            "Conditions",
+            "CONDITIONS");
 
     private NodeRows() {}
 
@@ -89,6 +92,11 @@ public final class NodeRows {
                 .put(
                         "EngineVersion",
                         node.description().engine().map(Node.Engine::version).orElse(""))
+                .put(
+                        "Conditions",
+                        node.conditions().stream()
+                                .map(condition -> condition.kind().label())
+                                .collect(Collectors.joining(",")))
                 .row();
     }
 

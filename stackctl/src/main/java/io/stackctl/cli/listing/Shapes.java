@@ -76,7 +76,8 @@ public final class Shapes {
                             .with(TLS, "TLSInfo"),
                     "Description")
             .with(struct().texts("State", "Message", "Addr"), "Status")
-            .with(struct().flags("Leader").texts("Reachability", "Addr"), "ManagerStatus");
+            .with(struct().flags("Leader").texts("Reachability", "Addr"), "ManagerStatus")
+            .several("Conditions", struct().texts("Kind", "Message", "Since"));
 
     /** The shape of a secret or config. {@code Content} is the version number of its content. */
     public static final Struct CONTENT = stored().with(VERSION.wholes("Content"), "Version")

@@ -4,6 +4,7 @@ import io.stackctl.cli.command.CommandContext;
 import io.stackctl.cli.command.ExitCode;
 import io.stackctl.cli.command.FilterOption;
 import io.stackctl.cli.command.ListOptions;
+import io.stackctl.cli.listing.NodeConditions;
 import io.stackctl.cli.listing.NodeRows;
 import io.stackctl.cli.listing.OutOfSyncNodes;
 import java.util.concurrent.Callable;
@@ -35,6 +36,7 @@ public final class ListNodesCommand implements Callable<Integer> {
         try (var client = context.connect()) {
             var nodes = client.nodes();
             OutOfSyncNodes.warnings(nodes.nodes()).forEach(context::tell);
+            NodeConditions.warnings(nodes.nodes()).forEach(context::tell);
             context.print(listing.print(NodeRows.of(nodes, filters)));
         }
         return ExitCode.SUCCESS.number();

@@ -20,6 +20,11 @@ function nodeHealth(node) {
   if (node.state === 'down') return health('failed', 'down');
   if (node.state !== 'ready') return health('warning', node.state);
   if (node.outOfSync) return health('warning', 'out of sync');
+  if (node.conditions.length) {
+    const kinds = node.conditions.map(({ kind }) => kind);
+    const reason = node.conditions.map(({ kind, message }) => `${kind}: ${message}.`).join(' ');
+    return { ...health('warning', kinds.length > 1 ? `${kinds.length} conditions` : kinds[0], reason), since: node.conditions[0].since };
+  }
   if (node.unreachable) return health('warning', 'unreachable', 'This manager does not respond to the leader.');
   if (node.availability !== 'active') return health('idle', node.availability === 'drain' ? 'drained' : 'paused');
   return health('ok', 'ready');

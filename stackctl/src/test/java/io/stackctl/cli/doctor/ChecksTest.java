@@ -7,6 +7,7 @@ import io.stackctl.cli.client.Responses;
 import io.stackctl.cli.listing.OutOfSyncNodes;
 import io.stackctl.cluster.Lag;
 import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodeCondition;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.spec.Platform;
 import java.io.IOException;
@@ -241,6 +242,20 @@ class ChecksTest {
                 .contains(expected);
         assertThat(OutOfSyncNodes.warnings(List.of(failing, behind)))
                 .containsExactly("WARNING: node w1 is " + expected);
+    }
+
+    @Test
+    void eachConditionIsOneFindingWithItsRemedy() {
+        var conditions = List.of(
+                new NodeCondition(NodeCondition.Kind.ENGINE, "no response; start it", NOW),
+                new NodeCondition(NodeCondition.Kind.DISK_LOW, "little space; delete files", NOW));
+        var worker = node("w1", Node.Role.WORKER, Node.State.READY, 1, false).withConditions(conditions, NOW);
+
+        assertThat(cluster("id-m1", manager("m1", Node.State.READY), worker))
+                .filteredOn(finding -> finding.check().equals("node w1"))
+                .containsExactly(
+                        Finding.fail("node w1", "engine: no response", "start it"),
+                        Finding.warn("node w1", "disk-low: little space", "delete files"));
     }
 
     @Test
