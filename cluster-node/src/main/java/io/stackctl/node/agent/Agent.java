@@ -2,7 +2,9 @@ package io.stackctl.node.agent;
 
 import io.stackctl.cluster.DataPath;
 import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodeCondition;
 import io.stackctl.cluster.Revision;
+import io.stackctl.node.agent.condition.ClockCheck;
 import io.stackctl.node.agent.condition.ConditionMonitor;
 import io.stackctl.node.agent.image.LoadedImages;
 import io.stackctl.node.agent.link.ManagerLink;
@@ -19,8 +21,10 @@ import io.stackctl.node.docker.Owner;
 import io.stackctl.node.limits.AgentLimits;
 import io.stackctl.node.limits.Limits;
 import io.stackctl.node.metrics.DurationHistogram;
+import io.stackctl.view.Transit;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -47,6 +51,7 @@ public final class Agent implements AutoCloseable {
     private final Optional<LoadedImages> images;
     private final DesiredStateApplier follower;
     private final ConditionMonitor conditions;
+    private final ClockCheck clock;
     private final WakeSignal redescribe = new WakeSignal();
     private final Thread sessions;
     private final Thread descriptions;
@@ -114,6 +119,9 @@ public final class Agent implements AutoCloseable {
         worker.images().users().storeIn(disk.sibling("image-users"));
         this.follower = new DesiredStateApplier(worker, reporter, plane, disk, this::followed);
         this.conditions = new ConditionMonitor(worker.leases()::now, () -> current.ifPresent(AgentSession::speak));
+        this.clock = new ClockCheck(InstantSource.system(), worker.leases()::now);
+        conditions.watch(NodeCondition.Kind.CLOCK, clock);
+        conditions.watch(NodeCondition.Kind.ENGINE, this::engineProblem);
         this.sessions = Thread.ofVirtual().name("sessions").unstarted(this::keepSession);
         this.descriptions = Thread.ofVirtual().name("descriptions").unstarted(this::keepDescribing);
     }
@@ -148,6 +156,19 @@ public final class Agent implements AutoCloseable {
     /** The checks whose results the agent reports. Add checks before {@link #start}. */
     public ConditionMonitor conditions() {
         return conditions;
+    }
+
+    /** The transit network according to the latest desired state; empty on a node without a data path. */
+    public Optional<Transit> transit() {
+        return description.flatMap(Node.Description::dataPath).flatMap(_ -> follower.transit());
+    }
+
+    /** The node description is renewed whenever the engine's event stream breaks or returns, and periodically. */
+    private Optional<String> engineProblem() throws IOException {
+        var known = description.orElseThrow(() -> new IOException("the engine has not been asked yet"));
+        return known.engine().isPresent()
+                ? Optional.empty()
+                : Optional.of("its Docker Engine is not responding; start or restart the engine");
     }
 
     /** The revision last applied to the node's DNS and load balancing. */
@@ -224,7 +245,8 @@ public final class Agent implements AutoCloseable {
                     follower,
                     clients,
                     new PendingProbeResults(ways, host),
-                    conditions);
+                    conditions,
+                    clock);
             session.hello(
                     settings.incarnation(),
                     settings.address(),
@@ -245,6 +267,7 @@ public final class Agent implements AutoCloseable {
         } finally {
             current = Optional.empty();
             clients.sessionOver();
+            clock.sessionEnded();
         }
     }
 

@@ -4,6 +4,7 @@ import io.stackctl.cluster.Bytes;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeCondition;
 import io.stackctl.cluster.Revision;
+import io.stackctl.node.agent.condition.ClockCheck;
 import io.stackctl.node.agent.condition.ConditionMonitor;
 import io.stackctl.node.agent.link.ContentAssembler;
 import io.stackctl.node.agent.link.ManagerLink;
@@ -62,6 +63,7 @@ final class AgentSession {
     private final ClientRequests clients;
     private final PendingProbeResults probes;
     private final ConditionMonitor conditions;
+    private final ClockCheck clock;
     private final WakeSignal news = new WakeSignal();
     private final CountDownLatch over = new CountDownLatch(1);
     private Optional<Revision> followed = Optional.empty();
@@ -100,7 +102,8 @@ final class AgentSession {
             DesiredStateApplier follower,
             ClientRequests clients,
             PendingProbeResults probes,
-            ConditionMonitor conditions) {
+            ConditionMonitor conditions,
+            ClockCheck clock) {
         this.owner = owner;
         this.session = session;
         this.worker = worker;
@@ -109,6 +112,7 @@ final class AgentSession {
         this.clients = clients;
         this.probes = probes;
         this.conditions = conditions;
+        this.clock = clock;
     }
 
     void hello(int incarnation, String address, Node.Description node, Revision revision)
@@ -219,7 +223,12 @@ final class AgentSession {
             }
             case LOGS, CANCEL_LOGS, COMMAND -> clients.take(message);
             case PROBE, HOST_QUESTION -> probes.ask(message, news::raise);
-            case HEARTBEAT -> acknowledged(message.getHeartbeat().getNumber());
+            case HEARTBEAT -> {
+                acknowledged(message.getHeartbeat().getNumber());
+                if (message.getHeartbeat().getNow() > 0) {
+                    clock.heard(Instant.EPOCH.plusNanos(message.getHeartbeat().getNow()));
+                }
+            }
             case STANDING -> {
                 goBy(message.getStanding().getHeartbeatMillis());
                 write(message.getStanding().getFormats());

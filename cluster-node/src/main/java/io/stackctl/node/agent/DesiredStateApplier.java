@@ -12,6 +12,7 @@ import io.stackctl.node.limits.AgentLimits;
 import io.stackctl.node.limits.Limits;
 import io.stackctl.node.metrics.DurationHistogram;
 import io.stackctl.view.NodePicture;
+import io.stackctl.view.Transit;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -47,6 +48,7 @@ final class DesiredStateApplier implements AutoCloseable {
     private Optional<NodePicture> keptPicture = Optional.empty();
     private Map<TaskKey, Status> keptStatuses = Map.of();
     private long keptAt;
+    private boolean keepFailed;
 
     /** A network may have been removed: its bridge, tunnel and rules must be set up again although the desired state is unchanged. */
     private final AtomicBoolean networkLost = new AtomicBoolean();
@@ -92,6 +94,10 @@ final class DesiredStateApplier implements AutoCloseable {
     void resume(NodePicture kept) {
         latest = Optional.of(new PendingState(kept, true));
         news.raise();
+    }
+
+    Optional<Transit> transit() {
+        return latest.flatMap(state -> state.picture().transit());
     }
 
     /** Why the latest desired state is not applied; empty if it is, or has been pending only briefly. */
@@ -169,9 +175,13 @@ final class DesiredStateApplier implements AutoCloseable {
             disk.write(picture, statuses);
             keptPicture = Optional.of(picture);
             keptStatuses = statuses;
+            keepFailed = false;
             return true;
         } catch (IOException failure) {
-            LOG.warn("cannot save the node's task state to disk: {}", failure.toString());
+            if (!keepFailed) {
+                LOG.warn("cannot save the node's task state to disk: {}; retrying", failure.toString());
+            }
+            keepFailed = true;
             return false;
         }
     }

@@ -18,5 +18,16 @@ final class ConditionLimits {
     /** The minimum interval between changes of a condition's message. */
     static final Duration MESSAGE_EVERY = Duration.ofMinutes(1);
 
+    /** How often the engine is asked for its root directory, and how soon again if it does not respond. */
+    static final Duration ENGINE_DIRECTORY_EVERY = Duration.ofMinutes(5);
+
+    static final Duration ENGINE_DIRECTORY_RETRY = Duration.ofSeconds(10);
+
+    /** The number of recent heartbeats from which the leader's time is estimated. */
+    static final int CLOCK_SAMPLES = 3;
+
+    /** The number of nodes that must all be silent for a node's overlay network to count as broken. */
+    static final int OVERLAY_NEIGHBORS = 4;
+
     private ConditionLimits() {}
 }

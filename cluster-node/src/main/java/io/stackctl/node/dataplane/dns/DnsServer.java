@@ -2,11 +2,13 @@ package io.stackctl.node.dataplane.dns;
 
 import io.stackctl.node.dataplane.dns.DnsListener.Bound;
 import io.stackctl.node.io.EventLoops;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
@@ -89,6 +91,15 @@ public final class DnsServer implements AutoCloseable {
     /** Returns the number of queries forwarded to upstream resolvers. */
     public long passedOn() {
         return responder.passedOn();
+    }
+
+    /**
+     * Describes the problem if the host's resolvers have stopped responding. May block for seconds.
+     *
+     * @throws IOException if they have never responded
+     */
+    public Optional<String> upstreamProblem() throws IOException {
+        return upstream.health().problem();
     }
 
     /** Returns the currently bound addresses. */

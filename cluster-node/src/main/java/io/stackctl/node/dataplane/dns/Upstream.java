@@ -24,6 +24,7 @@ final class Upstream {
     private final DnsSettings settings;
     private final ResolvConf resolvConf;
     private final Supplier<List<InetAddress>> ofEngine;
+    private final UpstreamHealth health;
     private final SecureRandom random = new SecureRandom();
     private final FairLimit inFlight;
 
@@ -39,6 +40,7 @@ final class Upstream {
         this.settings = settings;
         this.inFlight = new FairLimit(settings.queriesInFlight());
         this.resolvConf = new ResolvConf(settings.resolvConf(), DnsLimits.RESOLV_CONF_RECHECK);
+        this.health = new UpstreamHealth(() -> servers(new Outside.HostResolvers()), settings.upstreamTimeout());
     }
 
     void exclude(Set<InetAddress> addresses) {
@@ -103,12 +105,18 @@ final class Upstream {
 
     void answered(InetSocketAddress server) {
         penalties.remove(server);
+        health.answered(server);
     }
 
     void silent(InetSocketAddress server) {
+        health.silent(server);
         long now = System.nanoTime();
         penalties.values().removeIf(until -> until - now <= 0);
         penalties.put(server, now + DnsLimits.UPSTREAM_PENALTY.toNanos());
+    }
+
+    UpstreamHealth health() {
+        return health;
     }
 
     int newId() {

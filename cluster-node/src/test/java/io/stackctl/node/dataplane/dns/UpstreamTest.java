@@ -1,8 +1,10 @@
 package io.stackctl.node.dataplane.dns;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.netty.handler.codec.dns.DnsRecordType;
+import io.stackctl.fixtures.Await;
 import io.stackctl.node.FreePorts;
 import io.stackctl.node.dataplane.dns.DnsTable.Client;
 import io.stackctl.node.dataplane.dns.DnsTable.Outside;
@@ -92,6 +94,38 @@ final class UpstreamTest {
                     .values();
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
+        }
+    }
+
+    @Test
+    void resolversAreAProblemOnlyFromWhenTheyStopRespondingUntilTheyRespondAgain() throws IOException {
+        assertThat(server.upstreamProblem()).isEmpty();
+        assertThat(ask(PLAIN_CLIENT)).isEmpty();
+        assertThatIOException().as("they have never responded").isThrownBy(server::upstreamProblem);
+
+        try (var resolver = FakeResolver.saying(at(OF_HOST), "192.0.2.1")) {
+            ask(PLAIN_CLIENT);
+            assertThat(server.upstreamProblem()).isEmpty();
+            assertThat(resolver.asked()).as("a working resolver is not probed").hasSize(1);
+        }
+        ask(CLIENT_WITH_SERVERS);
+        assertThat(server.upstreamProblem())
+                .as("a service's own servers do not count")
+                .isEmpty();
+
+        ask(PLAIN_CLIENT);
+        assertThat(server.upstreamProblem().orElseThrow()).contains("no longer respond (127.0.0.11)");
+
+        try (var _ = FakeResolver.overUdp(at(OF_HOST), query -> List.of(FakeResolver.bare(query, 0x8005)))) {
+            Await.until("a probe gets a response", Duration.ofSeconds(30), this::upstreamIsHealthy);
+        }
+    }
+
+    private boolean upstreamIsHealthy() {
+        try {
+            return server.upstreamProblem().isEmpty();
+        } catch (IOException unknown) {
+            throw new AssertionError(unknown);
         }
     }
 }

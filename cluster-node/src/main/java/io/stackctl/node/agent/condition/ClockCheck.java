@@ -1,0 +1,55 @@
+package io.stackctl.node.agent.condition;
+
+import io.stackctl.node.trust.TrustLimits;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Compares this host's clock with the times that the leader sends in its heartbeats. Thread-safe. */
+public final class ClockCheck implements ConditionCheck {
+    private final InstantSource clock;
+    private final Supplier<Duration> uptime;
+
+    /** For each recent heartbeat, the leader's time minus this host's uptime at its arrival. */
+    private final ArrayDeque<Instant> origins = new ArrayDeque<>();
+
+    /** {@code uptime} is a monotonic clock. */
+    public ClockCheck(InstantSource clock, Supplier<Duration> uptime) {
+        this.clock = clock;
+        this.uptime = uptime;
+    }
+
+    public synchronized void heard(Instant leaderTime) {
+        origins.addLast(leaderTime.minus(uptime.get()));
+        if (origins.size() > ConditionLimits.CLOCK_SAMPLES) {
+            origins.removeFirst();
+        }
+    }
+
+    /** The next leader has another clock. */
+    public synchronized void sessionEnded() {
+        origins.clear();
+    }
+
+    @Override
+    public synchronized Optional<String> problem() throws IOException {
+        if (origins.size() < ConditionLimits.CLOCK_SAMPLES) {
+            throw new IOException("too few heartbeats from the leader");
+        }
+        // A heartbeat that was delayed makes the leader's clock seem late, never early.
+        var leaderTime = origins.stream().max(Instant::compareTo).orElseThrow().plus(uptime.get());
+        var ahead = Duration.between(leaderTime, clock.instant());
+        if (ahead.abs().compareTo(TrustLimits.CLOCK_SKEW_TOLD) <= 0) {
+            return Optional.empty();
+        }
+        var limit = ahead.abs().compareTo(TrustLimits.CLOCK_SKEW_REFUSED) > 0
+                ? TrustLimits.CLOCK_SKEW_REFUSED.toMinutes() + " minutes"
+                : TrustLimits.CLOCK_SKEW_TOLD.toSeconds() + " s";
+        return Optional.of("its clock is more than " + limit + (ahead.isPositive() ? " ahead of" : " behind")
+                + " the leader's; synchronize both hosts with a time service");
+    }
+}

@@ -1,0 +1,94 @@
+package io.stackctl.node.agent.condition;
+
+import io.stackctl.node.docker.ContainerRuntime;
+import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.node.io.DiskUsage;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
+
+/** Checks the space and inodes of the daemon's data directory and of the engine's root directory. */
+public final class DiskCheck {
+    private static final String REMEDY = "; delete files there, such as unused images and container logs";
+
+    private final Path dataDirectory;
+    private final ContainerRuntime runtime;
+    private final ReentrantLock asking = new ReentrantLock();
+
+    /** Kept while the engine does not respond, which a full disk can cause. */
+    private volatile Optional<Path> engineDirectory = Optional.empty();
+
+    private long askAt = System.nanoTime();
+
+    public DiskCheck(Path dataDirectory, ContainerRuntime runtime) {
+        this.dataDirectory = dataDirectory;
+        this.runtime = runtime;
+    }
+
+    public Optional<String> low() throws IOException, InterruptedException {
+        return find(
+                        DiskUsage::lowOnSpace,
+                        DiskUsage::lowOnInodes,
+                        "little space is left for ",
+                        "few inodes are left for ")
+                .map(found -> found + REMEDY);
+    }
+
+    public Optional<String> full() throws IOException, InterruptedException {
+        return find(DiskUsage::outOfSpace, DiskUsage::outOfInodes, "no space is left for ", "no inodes are left for ")
+                .map(found -> found + ", so the node gets no new tasks" + REMEDY);
+    }
+
+    private Optional<String> find(
+            Predicate<DiskUsage> lacksSpace, Predicate<DiskUsage> lacksInodes, String ofSpace, String ofInodes)
+            throws IOException, InterruptedException {
+        var withoutSpace = new ArrayList<String>();
+        var withoutInodes = new ArrayList<String>();
+        for (var directory : directories()) {
+            var usage = DiskUsage.of(directory);
+            if (lacksSpace.test(usage)) {
+                withoutSpace.add(directory.toString());
+            } else if (lacksInodes.test(usage)) {
+                withoutInodes.add(directory.toString());
+            }
+        }
+        var parts = new ArrayList<String>();
+        if (!withoutSpace.isEmpty()) {
+            parts.add(ofSpace + String.join(" and ", withoutSpace));
+        }
+        if (!withoutInodes.isEmpty()) {
+            parts.add(ofInodes + String.join(" and ", withoutInodes));
+        }
+        return parts.isEmpty() ? Optional.empty() : Optional.of(String.join(", and ", parts));
+    }
+
+    /** A daemon in a container may not see the engine's directory. */
+    private List<Path> directories() throws InterruptedException {
+        askEngine();
+        return engineDirectory
+                .filter(directory -> directory.toFile().isDirectory())
+                .map(directory -> List.of(dataDirectory, directory))
+                .orElse(List.of(dataDirectory));
+    }
+
+    private void askEngine() throws InterruptedException {
+        asking.lockInterruptibly();
+        try {
+            if (System.nanoTime() - askAt >= 0) {
+                var pause = ConditionLimits.ENGINE_DIRECTORY_EVERY;
+                try {
+                    engineDirectory = runtime.describe().rootDirectory();
+                } catch (RuntimeFailure _) {
+                    pause = ConditionLimits.ENGINE_DIRECTORY_RETRY;
+                }
+                askAt = System.nanoTime() + pause.toNanos();
+            }
+        } finally {
+            asking.unlock();
+        }
+    }
+}

@@ -1,0 +1,96 @@
+package io.stackctl.node.agent.condition;
+
+import io.stackctl.node.agent.probe.ProbeLimits;
+import io.stackctl.node.control.loop.ProbeResult;
+import io.stackctl.node.trust.PeerAddress;
+import io.stackctl.spec.Ipv4Address;
+import io.stackctl.view.Transit;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/*
+ * A node is blamed only if it reaches none of the nodes that it tries, so a node whose port is closed is flagged and its
+ * neighbors are not. A healthy node sends one packet per check, whatever the size of the cluster. A single broken path is
+ * left to the doctor's connectivity check.
+ */
+/** Checks that packets pass through the tunnel to other nodes and back. */
+public final class OverlayCheck implements ConditionCheck {
+    private final Supplier<Optional<Transit>> transit;
+    private final BiPredicate<Ipv4Address, Ipv4Address> throughTunnel;
+    private final Predicate<String> daemonListens;
+
+    /**
+     * @param transit the node's view of the transit network; empty while it has none
+     * @param daemonPort the port on which other nodes' daemons are expected to listen
+     */
+    public OverlayCheck(Supplier<Optional<Transit>> transit, int daemonPort) {
+        this(
+                transit,
+                OverlayCheck::responds,
+                host -> ProbeResult.on(new PeerAddress(host, daemonPort)) == ProbeResult.OPENED);
+    }
+
+    OverlayCheck(
+            Supplier<Optional<Transit>> transit,
+            BiPredicate<Ipv4Address, Ipv4Address> throughTunnel,
+            Predicate<String> daemonListens) {
+        this.transit = transit;
+        this.throughTunnel = throughTunnel;
+        this.daemonListens = daemonListens;
+    }
+
+    @Override
+    public Optional<String> problem() throws IOException {
+        var known = transit.get();
+        var others = known.map(OverlayCheck::neighbors).orElse(List.of());
+        if (others.isEmpty()
+                || others.stream()
+                        .anyMatch(other -> throughTunnel.test(known.get().own(), other.getKey()))) {
+            return Optional.empty();
+        }
+        // A host that is off or still booting is silent too, until the leader marks it down.
+        if (others.stream().noneMatch(other -> daemonListens.test(other.getValue()))) {
+            throw new IOException("the other nodes do not respond outside the tunnel either");
+        }
+        return Optional.of(
+                "other nodes do not respond on the overlay network, although their daemons do; open UDP port "
+                        + known.get().port() + " between all nodes");
+    }
+
+    /** The next nodes in address order, so that each node is probed by about one other. */
+    private static List<Map.Entry<Ipv4Address, String>> neighbors(Transit transit) {
+        var nodes = transit.nodes();
+        var ownHost = nodes.get(transit.own());
+        return Stream.concat(
+                        nodes.tailMap(transit.own()).entrySet().stream(),
+                        nodes.headMap(transit.own()).entrySet().stream())
+                .filter(other -> ownHost != null && !other.getValue().equals(ownHost))
+                .filter(other -> !transit.down().contains(other.getKey()))
+                .limit(ConditionLimits.OVERLAY_NEIGHBORS)
+                .toList();
+    }
+
+    /** The other kernel refuses the connection, so this needs nothing from its daemon. */
+    private static boolean responds(Ipv4Address own, Ipv4Address other) {
+        try (var socket = new Socket()) {
+            // Fails without the tunnel interface. The packet would otherwise leave by the default route.
+            socket.bind(new InetSocketAddress(own.toString(), 0));
+            socket.connect(
+                    new InetSocketAddress(other.toString(), ProbeLimits.PORT), (int) ProbeLimits.CONNECT.toMillis());
+            return true;
+        } catch (ConnectException failure) {
+            return String.valueOf(failure.getMessage()).contains("refused");
+        } catch (IOException _) {
+            return false;
+        }
+    }
+}

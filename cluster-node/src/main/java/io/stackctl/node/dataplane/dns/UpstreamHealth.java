@@ -1,0 +1,88 @@
+package io.stackctl.node.dataplane.dns;
+
+import java.io.IOException;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * Tells from the containers' own queries whether the host's resolvers have stopped responding. It sends queries of its
+ * own only while all of them are silent. Resolvers that have never responded are no problem, because a host without
+ * internet access often lists some. Thread-safe.
+ */
+final class UpstreamHealth {
+    /** Asks for the root's name servers without recursion, which a resolver answers or refuses by itself. */
+    private static final byte[] PROBE = {0x53, 0x43, 0, 0, 0, 1, 0, 0, 0, 0, 0, 0, 0, 0, 2, 0, 1};
+
+    private final Supplier<List<InetSocketAddress>> servers;
+    private final Duration timeout;
+    private final Set<InetSocketAddress> silent = ConcurrentHashMap.newKeySet();
+    private volatile boolean everAnswered;
+
+    /** {@code servers} supplies the host's resolvers. Those that a service names for itself are ignored. */
+    UpstreamHealth(Supplier<List<InetSocketAddress>> servers, Duration timeout) {
+        this.servers = servers;
+        this.timeout = timeout;
+    }
+
+    void answered(InetSocketAddress server) {
+        silent.remove(server);
+        if (!everAnswered && servers.get().contains(server)) {
+            everAnswered = true;
+        }
+    }
+
+    void silent(InetSocketAddress server) {
+        if (servers.get().contains(server)) {
+            silent.add(server);
+        }
+    }
+
+    /** Blocks while it probes. Throws if the resolvers are silent but have never responded. */
+    Optional<String> problem() throws IOException {
+        var current = servers.get();
+        silent.retainAll(current);
+        if (current.isEmpty()) {
+            return everAnswered
+                    ? Optional.of("the host no longer has a DNS server; add a nameserver to /etc/resolv.conf")
+                    : Optional.empty();
+        }
+        if (!silent.containsAll(current)) {
+            return Optional.empty();
+        }
+        for (var server : current) {
+            if (responds(server)) {
+                silent.remove(server);
+                return Optional.empty();
+            }
+        }
+        if (!everAnswered) {
+            throw new IOException("the host's DNS servers have not responded since the daemon started");
+        }
+        return Optional.of("the host's DNS servers no longer respond ("
+                + current.stream()
+                        .map(server -> server.getAddress().getHostAddress())
+                        .sorted()
+                        .collect(Collectors.joining(", "))
+                + "), so tasks cannot resolve external names; check the servers and the host's firewall");
+    }
+
+    private boolean responds(InetSocketAddress server) {
+        try (var socket = new DatagramSocket()) {
+            socket.connect(server);
+            socket.setSoTimeout((int) timeout.toMillis());
+            socket.send(new DatagramPacket(PROBE, PROBE.length));
+            socket.receive(new DatagramPacket(new byte[PROBE.length], PROBE.length));
+            return true;
+        } catch (IOException _) {
+            return false;
+        }
+    }
+}

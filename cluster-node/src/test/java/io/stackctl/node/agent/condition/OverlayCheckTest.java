@@ -1,0 +1,79 @@
+package io.stackctl.node.agent.condition;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+
+import io.stackctl.spec.Ipv4Address;
+import io.stackctl.view.Transit;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+
+class OverlayCheckTest {
+    private static final int OWN = 2;
+
+    private final TreeMap<Ipv4Address, String> nodes = new TreeMap<>();
+    private final TreeSet<Ipv4Address> down = new TreeSet<>();
+    private final List<Integer> probed = new ArrayList<>();
+    private Set<Integer> reachable = Set.of();
+    private boolean daemonsListen = true;
+
+    private final OverlayCheck check = new OverlayCheck(
+            () -> Optional.of(new Transit(new Ipv4Address(OWN), 4789, nodes, 16, down)),
+            (_, other) -> probed.add(other.bits()) && reachable.contains(other.bits()),
+            _ -> daemonsListen);
+
+    @Test
+    void aHealthyNodeProbesOnlyItsNextNeighbor() throws IOException {
+        join(100);
+        reachable = Set.of(1, 3, 4);
+
+        assertThat(check.problem()).isEmpty();
+        assertThat(probed).containsExactly(3);
+    }
+
+    @Test
+    void aNodeIsNotBlamedForABrokenNeighbor() throws IOException {
+        join(3);
+        reachable = Set.of(1);
+
+        assertThat(check.problem()).isEmpty();
+    }
+
+    @Test
+    void aNodeThatReachesNoNeighborHasAProblem() throws IOException {
+        join(100);
+
+        assertThat(check.problem().orElseThrow()).contains("open UDP port 4789");
+        assertThat(probed).hasSize(ConditionLimits.OVERLAY_NEIGHBORS);
+    }
+
+    @Test
+    void hostsThatAreOffProveNothing() {
+        join(2);
+        daemonsListen = false;
+
+        assertThatIOException().isThrownBy(check::problem);
+    }
+
+    @Test
+    void nodesThatAreDownOrOnTheSameHostAreNotProbed() throws IOException {
+        join(3);
+        down.add(new Ipv4Address(1));
+        nodes.put(new Ipv4Address(3), "host" + OWN);
+
+        assertThat(check.problem()).isEmpty();
+        assertThat(probed).isEmpty();
+    }
+
+    private void join(int count) {
+        for (int node = 1; node <= count; node++) {
+            nodes.put(new Ipv4Address(node), "host" + node);
+        }
+    }
+}
