@@ -78,7 +78,7 @@ public record ApiState(
                 LocalNode.State.ACTIVE,
                 member.identity().node().value(),
                 member.address(),
-                member.managing(),
+                member.manager().isPresent(),
                 member.problem().orElse(""),
                 List.copyOf(member.managers().known()));
     }

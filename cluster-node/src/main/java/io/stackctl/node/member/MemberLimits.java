@@ -37,4 +37,10 @@ public final class MemberLimits {
      * How long a new cluster waits for its first node to be ready, so that a hung engine cannot block initialization.
      */
     static final Duration OWN_NODE = Duration.ofSeconds(5);
+
+    /** How often a suspended manager checks whether its disk has space again. */
+    static final Duration SPACE_POLL = Duration.ofSeconds(2);
+
+    /** How long a failed Raft store may take to close before the daemon exits instead. */
+    static final Duration SUSPEND = Duration.ofSeconds(45);
 }

@@ -47,6 +47,7 @@ public final class NodeEndpoint implements AutoCloseable {
     private final CertificateKeeper.Listener listener;
     private final CompletableFuture<NodePort> port = new CompletableFuture<>();
     private final Thread thread;
+    private volatile boolean listens = true;
 
     /**
      * @param control the control plane that serves on the port; empty on a worker
@@ -69,6 +70,12 @@ public final class NodeEndpoint implements AutoCloseable {
         this.renewal = renewal;
         this.listener = listener;
         this.thread = Thread.ofVirtual().name("node-door").unstarted(this::run);
+    }
+
+    /** Keeps the certificate current but leaves the port closed, so that clients turn to the other managers. */
+    void startWithoutPort() {
+        listens = false;
+        start();
     }
 
     void start() {
@@ -116,6 +123,9 @@ public final class NodeEndpoint implements AutoCloseable {
                     own,
                     new CertificateKeeper(
                             own, files, renewal, InstantSource.system(), ThreadLocalRandom.current(), listener));
+            if (!listens) {
+                return;
+            }
             var opened = open(own);
             control.ifPresent(manager -> manager.serve(opened));
             port.complete(opened);

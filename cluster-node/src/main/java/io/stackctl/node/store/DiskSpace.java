@@ -21,8 +21,7 @@ final class DiskSpace {
         try {
             long free = Files.getFileStore(folder).getUsableSpace();
             if (free < StoreLimits.DISK_FULL_BYTES) {
-                return ": the disk that holds " + folder
-                        + " is full. Free some space and restart the daemon; no acknowledged change was lost";
+                return ": the disk that holds " + folder + " is full; no acknowledged change was lost";
             }
             return " in " + folder + ": see the preceding lines of the daemon's log for the cause";
         } catch (IOException unreachable) {

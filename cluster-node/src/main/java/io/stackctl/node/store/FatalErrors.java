@@ -4,7 +4,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records the store's first fatal failure. During startup it is thrown from the start; afterwards it stops the process.
+ * Records the store's first fatal failure. During startup it is thrown from the start; afterwards it is passed to {@link FatalExit}.
  * Later failures are consequences of the first and are ignored.
  */
 final class FatalErrors {

@@ -39,6 +39,11 @@ public interface Quorum {
      */
     boolean handOver(Duration limit) throws InterruptedException;
 
+    /** Like {@link #handOver(Duration)}, but to this voter if the implementation can choose. */
+    default boolean handOver(Peer successor, Duration limit) throws InterruptedException {
+        return handOver(limit);
+    }
+
     /**
      * Makes this manager the only voter without consulting the others, for use when the quorum is permanently lost. It
      * soon becomes the leader, and its whole log is committed. If a majority of the old voters is in fact alive, they

@@ -281,7 +281,10 @@ public final class RaftStore implements Store {
 
     /** Returns the gRPC service that other managers call. It is served for as long as they may reach this manager. */
     public BindableService service() {
-        return new RaftService(settings.self.toString(), () -> begun().map(Running::served));
+        // The process may outlive a failure, and a store that has failed must not vote or acknowledge anything.
+        return new RaftService(
+                settings.self.toString(),
+                () -> begun().filter(now -> now.trouble.first().isEmpty()).map(Running::served));
     }
 
     /**

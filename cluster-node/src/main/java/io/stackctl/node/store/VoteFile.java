@@ -71,8 +71,8 @@ final class VoteFile implements RaftMetaStorage {
             DurableFiles.replace(file, line.getBytes(StandardCharsets.US_ASCII));
             return true;
         } catch (IOException failed) {
-            trouble.report(space.explain("cannot write the Raft vote file (" + failed.getMessage() + ")"));
-            return false;
+            // jraft ignores the result in some places, and would continue with a vote that a restart forgets.
+            throw trouble.failing(space.explain("cannot write the Raft vote file (" + failed.getMessage() + ")"));
         }
     }
 

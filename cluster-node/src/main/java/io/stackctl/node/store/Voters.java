@@ -113,8 +113,17 @@ final class Voters implements Quorum {
 
     @Override
     public boolean handOver(Duration limit) throws InterruptedException {
+        return transfer(PeerId.ANY_PEER, limit);
+    }
+
+    @Override
+    public boolean handOver(Peer successor, Duration limit) throws InterruptedException {
+        return transfer(successor.id(), limit);
+    }
+
+    private boolean transfer(PeerId successor, Duration limit) throws InterruptedException {
         long end = System.nanoTime() + limit.toNanos();
-        if (!node.transferLeadershipTo(PeerId.ANY_PEER).isOk()) {
+        if (!node.transferLeadershipTo(successor).isOk()) {
             return false;
         }
         var self = node.getNodeId().getPeerId();

@@ -17,4 +17,7 @@ public final class LeaderLimits {
 
     /** How long a new manager may take to win its first election. */
     public static final Duration FIRST_ELECTION = Duration.ofSeconds(20);
+
+    /** The minimum interval between attempts of a leader with a full disk to transfer leadership. */
+    static final Duration STEP_ASIDE_PAUSE = Duration.ofSeconds(30);
 }

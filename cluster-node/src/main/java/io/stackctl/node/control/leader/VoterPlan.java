@@ -2,6 +2,7 @@ package io.stackctl.node.control.leader;
 
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodeCondition;
 import io.stackctl.node.store.Peer;
 import java.util.Comparator;
 import java.util.List;
@@ -58,5 +59,25 @@ sealed interface VoterPlan {
             return Optional.of(new HandOver());
         }
         return missing.stream().findFirst().map(Add::new);
+    }
+
+    /**
+     * Returns the manager that should take over from a leader with a full disk, before a failed write ends its term.
+     *
+     * @param answering the voters that recently responded to the leader
+     */
+    static Optional<Peer> successor(ClusterState state, List<Peer> answering, Peer self) {
+        if (state.nodes()
+                .get(self.node())
+                .filter(node -> node.has(NodeCondition.Kind.DISK_FULL))
+                .isEmpty()) {
+            return Optional.empty();
+        }
+        return answering.stream()
+                .filter(voter -> state.nodes()
+                        .get(voter.node())
+                        .filter(node -> node.role() == Node.Role.MANAGER && !node.has(NodeCondition.Kind.DISK_FULL))
+                        .isPresent())
+                .findFirst();
     }
 }

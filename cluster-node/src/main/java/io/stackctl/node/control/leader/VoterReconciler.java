@@ -31,6 +31,7 @@ public final class VoterReconciler implements AutoCloseable {
     private final Supplier<Optional<Quorum>> quorum;
     private final Set<Peer> failed = new HashSet<>();
     private final Thread thread;
+    private long stepAsideAt = System.nanoTime();
 
     public VoterReconciler(Peer self, States states, BooleanSupplier leads, Supplier<Optional<Quorum>> quorum) {
         this.self = self;
@@ -68,6 +69,7 @@ public final class VoterReconciler implements AutoCloseable {
         var plan = VoterPlan.next(state, now.get().voters(), self, failed);
         if (plan.isEmpty()) {
             failed.clear();
+            stepAside(state, now.get());
             return false;
         }
         return switch (plan.get()) {
@@ -80,6 +82,16 @@ public final class VoterReconciler implements AutoCloseable {
                 yield false;
             }
         };
+    }
+
+    /** Attempts are spaced out, because no write is accepted during one. */
+    private void stepAside(ClusterState state, Quorum now) throws InterruptedException {
+        var successor = VoterPlan.successor(state, now.answering(), self);
+        if (successor.isPresent() && System.nanoTime() - stepAsideAt >= 0) {
+            stepAsideAt = System.nanoTime() + LeaderLimits.STEP_ASIDE_PAUSE.toNanos();
+            LOG.warn("this node's disk is full; transferring leadership to {}", successor.get());
+            now.handOver(successor.get(), StoreLimits.HAND_OVER);
+        }
     }
 
     private boolean added(Peer voter, Quorum now) throws InterruptedException {

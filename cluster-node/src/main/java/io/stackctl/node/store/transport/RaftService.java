@@ -38,7 +38,7 @@ public final class RaftService extends RaftGrpc.RaftImplBase {
 
     /**
      * @param self this peer's name, without the port
-     * @param served empty before startup and after shutdown, when callers are told to retry
+     * @param served empty before startup, after a failure and after shutdown, when callers are told to retry
      */
     public RaftService(String self, Supplier<Optional<Served>> served) {
         this.self = self;
@@ -160,8 +160,12 @@ public final class RaftService extends RaftGrpc.RaftImplBase {
         };
     }
 
-    private static Message vote(RaftServerService raft, RpcRequests.RequestVoteRequest request) {
-        return request.getPreVote() ? raft.handlePreVoteRequest(request) : raft.handleRequestVoteRequest(request);
+    private Message vote(RaftServerService raft, RpcRequests.RequestVoteRequest request) {
+        var reply = request.getPreVote() ? raft.handlePreVoteRequest(request) : raft.handleRequestVoteRequest(request);
+        // The store may have failed to save this vote for a concurrent copy of the request.
+        return served.get().isPresent()
+                ? reply
+                : error(Call.REQUEST_VOTE.emptyReply(), RaftError.ENOENT, "this manager (" + self + ") has stopped");
     }
 
     private static @Nullable Message readIndex(

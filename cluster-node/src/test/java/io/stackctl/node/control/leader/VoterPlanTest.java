@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodeCondition;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.node.store.Peer;
 import io.stackctl.spec.Immutable;
@@ -106,5 +107,23 @@ class VoterPlanTest {
         assertThat(next(A)).isEmpty();
         node(B, Node.Role.WORKER);
         assertThat(next(A)).isEmpty();
+    }
+
+    @Test
+    void aLeaderWithAFullDiskHandsOverToAManagerThatRespondsAndHasSpace() {
+        List.of(A, B, C).forEach(peer -> node(peer, Node.Role.MANAGER));
+        fill(B);
+        assertThat(VoterPlan.successor(state, List.of(A, B, C), A)).isEmpty();
+
+        fill(A);
+
+        assertThat(VoterPlan.successor(state, List.of(A, B, C), A)).contains(C);
+        assertThat(VoterPlan.successor(state, List.of(A, B), A)).isEmpty();
+    }
+
+    private void fill(Peer peer) {
+        var full = new NodeCondition(NodeCondition.Kind.DISK_FULL, "full", Instant.EPOCH);
+        var node = state.nodes().get(peer.node()).orElseThrow();
+        state = state.with(new Change.PutNode(node.withConditions(List.of(full), Instant.EPOCH)));
     }
 }
