@@ -1,5 +1,7 @@
 package io.stackctl.cli;
 
+import io.stackctl.wire.proto.UpdateNodeReply;
+import io.stackctl.wire.proto.UpdateNodeRequest;
 import com.google.protobuf.ByteString;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
@@ -76,7 +78,10 @@ public final class FakeCluster implements AutoCloseable {
     /** Errors that Deploy calls return, in order, before one succeeds. */
     public final List<Status> deployFailures = new CopyOnWriteArrayList<>();
 
-    public final List<DeployRequest> deploys = new CopyOnWriteArrayList<>();
+    /** Errors that UpdateNode calls return, in order, before one succeeds. */
+ final List<Status> nodeUpdateFailures = new CopyOnWriteArrayList<>();
+
+public final List<DeployRequest> deploys = new CopyOnWriteArrayList<>();
     final List<CreateContentRequest> created = new CopyOnWriteArrayList<>();
     public final List<StackStatus> states = new CopyOnWriteArrayList<>();
     final List<ServiceState> services = new CopyOnWriteArrayList<>();
@@ -322,6 +327,15 @@ public final class FakeCluster implements AutoCloseable {
                     .setName("front")
                     .setDriver("overlay");
             answer(to, ListNetworksReply.newBuilder().addNetworks(network).build());
+        }
+
+        @Override
+        public void updateNode(UpdateNodeRequest request, StreamObserver<UpdateNodeReply> to) {
+            if (nodeUpdateFailures.isEmpty()) {
+                answer(to, UpdateNodeReply.newBuilder().setChanged(true).build());
+            } else {
+                to.onError(nodeUpdateFailures.removeFirst().asException());
+            }
         }
 
         @Override

@@ -1,5 +1,10 @@
 package io.stackctl.cli.client;
 
+import io.stackctl.wire.proto.ListNodesRequest;
+import io.stackctl.cluster.NodesNamed;
+import io.stackctl.wire.DecodeException;
+import io.grpc.StatusRuntimeException;
+import java.util.concurrent.atomic.AtomicInteger;
 import io.grpc.Channel;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Trust;
@@ -191,7 +196,35 @@ public final class SwarmClient {
                 .setForce(update.force());
         update.availability().map(NodeCodec::toMessage).ifPresent(request::setAvailability);
         update.role().map(NodeCodec::toMessage).ifPresent(request::setRole);
-        return Calls.retried(() -> control().updateNode(request.build()).getChanged());
+        boolean demotesItself = update.role().equals(Optional.of(Node.Role.WORKER)) && isConnectedManager(node);
+        var attempts = new AtomicInteger();
+        try {
+            return Calls.retried(() -> {
+                attempts.incrementAndGet();
+                return control().updateNode(request.build()).getChanged();
+            });
+        } catch (ClusterException refused) {
+            // A demotion closes the node's connections, which can lose the reply. The retry is then refused because the demotion succeeded.
+            boolean noManager = refused.reason() == ClusterException.Reason.NO_CLUSTER
+                    || String.valueOf(refused.getMessage()).endsWith(" is not a manager");
+            if (demotesItself && attempts.get() > 1 && noManager) {
+                return true;
+            }
+            throw refused;
+        }
+    }
+
+    /** Whether the ID or hostname refers to the manager that this client is connected to. False if that cannot be determined. */
+    public boolean isConnectedManager(String node) {
+        try {
+            var reply = control().withInterceptors(new StaleReads(_ -> {})).listNodes(ListNodesRequest.getDefaultInstance());
+            return NodesNamed.of(ResponseMessages.nodes(reply.getNodesList()), node)
+                    .only()
+                    .filter(found -> found.role() == Node.Role.MANAGER && found.id().value().equals(reply.getSelf()))
+                    .isPresent();
+        } catch (StatusRuntimeException | DecodeException reportedByTheUpdate) {
+            return false;
+        }
     }
 
     public void remove(String node, boolean force) throws ClusterException, InterruptedException {

@@ -1,5 +1,6 @@
 package io.stackctl.cli.node;
 
+import java.util.stream.Collectors;
 import io.stackctl.cli.client.SwarmClient;
 import io.stackctl.cli.command.CommandContext;
 import io.stackctl.cli.command.ExitCode;
@@ -38,7 +39,12 @@ public final class DemoteNodesCommand implements Callable<Integer> {
         var update = new SwarmClient.NodeUpdate(
                 Optional.empty(), Optional.of(Node.Role.WORKER), new TreeMap<>(), List.of(), force);
         try (var client = context.connect()) {
-            for (var node : nodes) {
+            // The connected manager comes last, because it cannot demote the others once it is a worker.
+            var connected = nodes.stream()
+                    .collect(Collectors.partitioningBy(node -> nodes.size() > 1 && client.swarm().isConnectedManager(node)));
+            var ordered = new ArrayList<>(connected.getOrDefault(false, List.of()));
+            ordered.addAll(connected.getOrDefault(true, List.of()));
+            for (var node : ordered) {
                 boolean changed = client.swarm().update(node, update);
                 context.printLine(
                         changed

@@ -1,5 +1,9 @@
 package io.stackctl.node.engineapi.calls;
 
+import io.stackctl.wire.proto.DaemonStatusRequest;
+import io.stackctl.wire.proto.DaemonGrpc;
+import io.stackctl.wire.proto.UpdateNodeReply;
+import java.util.concurrent.atomic.AtomicInteger;
 import com.google.protobuf.ByteString;
 import io.grpc.Channel;
 import io.grpc.Status;
@@ -83,13 +87,13 @@ public final class ControlChanges implements Changes {
      */
     private static boolean passes(StatusRuntimeException refused) {
         var code = refused.getStatus().getCode();
-        return code == Status.Code.UNAVAILABLE || code == Status.Code.ABORTED || isLocked(refused);
+        return code == Status.Code.UNAVAILABLE || code == Status.Code.ABORTED || is(ProblemKind.PROBLEM_KIND_LOCKED, refused);
     }
 
-    private static boolean isLocked(StatusRuntimeException refused) {
+    private static boolean is(ProblemKind kind, StatusRuntimeException refused) {
         var trailers = refused.getTrailers();
         var problem = trailers == null ? null : trailers.get(ProblemTrailer.KEY);
-        return problem != null && problem.getKind() == ProblemKind.PROBLEM_KIND_LOCKED;
+        return problem != null && problem.getKind() == kind;
     }
 
     private static String request() {
@@ -235,7 +239,38 @@ public final class ControlChanges implements Changes {
                         .filter(label -> !labels.containsKey(label))
                         .toList())
                 .build();
-        var _ = call(control -> control.updateNode(request));
+        boolean demotesItself = node.role() == Node.Role.MANAGER && role == Node.Role.WORKER && isSelf(node);
+        var attempts = new AtomicInteger();
+        var _ = call(control -> {
+            attempts.incrementAndGet();
+            try {
+                return control.updateNode(request);
+            } catch (StatusRuntimeException refused) {
+                // A demotion closes the node's connections, which can lose the reply. The retry is then refused because the demotion succeeded.
+                if (demotesItself && attempts.get() > 1 && isNoManager(refused)) {
+                    return UpdateNodeReply.getDefaultInstance();
+                }
+                throw refused;
+            }
+        });
+    }
+
+    private boolean isSelf(Node node) throws ApiException {
+        try {
+            return DaemonGrpc.newBlockingStub(daemon)
+                    .withDeadlineAfter(LIMIT.toNanos(), TimeUnit.NANOSECONDS)
+                    .status(DaemonStatusRequest.getDefaultInstance())
+                    .getNodeId()
+                    .equals(node.id().value());
+        } catch (StatusRuntimeException refused) {
+            throw Refusals.of(refused);
+        }
+    }
+
+    /** The leader refuses a demoted node's forwarded calls, and its own daemon refuses them once it has become a worker. */
+    private static boolean isNoManager(StatusRuntimeException refused) {
+        return is(ProblemKind.PROBLEM_KIND_NOT_A_MANAGER, refused)
+                || String.valueOf(refused.getStatus().getDescription()).endsWith(" is not a manager");
     }
 
     @Override
