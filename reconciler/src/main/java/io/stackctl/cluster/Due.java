@@ -1,11 +1,24 @@
 package io.stackctl.cluster;
 
 import java.time.Instant;
+import java.util.Optional;
 
 /**
- * The start time of a service's next scheduled run.
+ * The start time of a service's next scheduled run. Both times are those of the wall clock.
  *
  * @param timetable the {@link io.stackctl.spec.Schedule#timetable()} from which the time was computed; the time is
  *     invalid under any other schedule
+ * @param lastRun when the last run started or was skipped; {@link #NEVER} before the first run, and empty if an older log format did not
+ *     record it
  */
-public record Due(Instant at, String timetable) {}
+public record Due(Instant at, String timetable, Optional<Instant> lastRun) {
+    public static final Instant NEVER = Instant.MIN;
+
+    /** The first log format that stores {@link #lastRun}. */
+    public static final int LAST_RUN_FORMAT = 8;
+
+    /** For a schedule whose last run is unknown. */
+    public Due(Instant at, String timetable) {
+        this(at, timetable, Optional.empty());
+    }
+}

@@ -16,6 +16,7 @@ import io.stackctl.cluster.Workload;
 import io.stackctl.spec.Schedule;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.volume.VolumeScheduler;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,9 +74,14 @@ final class Draft {
         return observed.now();
     }
 
-    /** The time of a schedule's next run. */
-    Optional<Instant> next(Schedule schedule) {
-        return observed.timetable().next(schedule, now());
+    /** How far the wall clock is ahead of {@link #now}. */
+    Duration wallOffset() {
+        return observed.wallOffset();
+    }
+
+    /** The wall-clock time of a schedule's first run after the given one. */
+    Optional<Instant> next(Schedule schedule, Instant after) {
+        return observed.timetable().next(schedule, after);
     }
 
     /** The revision that this draft will have as a transaction. */

@@ -13,6 +13,7 @@ import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskId;
 import io.stackctl.cluster.Workload;
 import io.stackctl.volume.VolumeMount;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -56,6 +57,7 @@ public final class Memo {
     private Optional<Instant> sweepAt = Optional.empty();
     private SortedSet<Workload> skipped = Collections.emptySortedSet();
 
+    private Duration wallOffset = Duration.ZERO;
     private final Optional<Rounds> rounds;
 
     /** Creates an empty memo. The first tick that uses it examines everything. */
@@ -88,7 +90,10 @@ public final class Memo {
             skipped = observed.skipped();
             swept = Optional.empty();
         }
-        boolean same = looked.map(before -> sameSurroundings(before, state)).orElse(false);
+        // Setting the wall clock invalidates the wake-up times of scheduled services.
+        boolean same = wallOffset.equals(observed.wallOffset())
+                && looked.map(before -> sameSurroundings(before, state)).orElse(false);
+        wallOffset = observed.wallOffset();
         // Every write stores a request result, which must not trigger a sweep by itself.
         var answersAt = RequestExpiry.due(state.requests());
         boolean sweeps = !swept.map(before -> sameObjects(before, state)).orElse(false)

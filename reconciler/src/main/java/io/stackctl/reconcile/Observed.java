@@ -4,6 +4,7 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.Workload;
 import io.stackctl.spec.Immutable;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Map;
@@ -19,13 +20,24 @@ import java.util.TreeSet;
  * @param nodes the nodes that have a session; a missing node has not been in contact since the election
  * @param timetable evaluates the cron schedules of services
  * @param skipped workloads that the tick must leave alone, for example because they are quarantined
+ * @param wallOffset how far the wall clock is ahead of {@code now}, which is monotonic; only cron schedules use it
  */
 public record Observed(
         Instant now,
         Instant since,
         SortedMap<NodeId, NodeSight> nodes,
         Timetable timetable,
-        SortedSet<Workload> skipped) {
+        SortedSet<Workload> skipped,
+        Duration wallOffset) {
+    /** For a leader whose wall clock has not been set. */
+    public Observed(
+            Instant now,
+            Instant since,
+            SortedMap<NodeId, NodeSight> nodes,
+            Timetable timetable,
+            SortedSet<Workload> skipped) {
+        this(now, since, nodes, timetable, skipped, Duration.ZERO);
+    }
 
     /** For a tick that reconciles every workload. */
     public Observed(Instant now, Instant since, SortedMap<NodeId, NodeSight> nodes, Timetable timetable) {
@@ -53,11 +65,15 @@ public record Observed(
     }
 
     public Observed with(Timetable known) {
-        return new Observed(now, since, nodes, known, skipped);
+        return new Observed(now, since, nodes, known, skipped, wallOffset);
     }
 
     public Observed skipping(SortedSet<Workload> workloads) {
-        return new Observed(now, since, nodes, timetable, workloads);
+        return new Observed(now, since, nodes, timetable, workloads, wallOffset);
+    }
+
+    public Observed withWallOffset(Duration offset) {
+        return new Observed(now, since, nodes, timetable, skipped, offset);
     }
 
     /**

@@ -8,6 +8,8 @@ import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
 import io.stackctl.schedule.Place;
 import io.stackctl.spec.Schedule;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -15,10 +17,16 @@ import java.util.Optional;
 /*
  * Each run gets its own slot, with an increasing number. The next run time is stored in the state and advances in the
  * same transaction that starts a run, so a leader change neither skips nor duplicates a run. Runs that were due while
- * there was no leader are merged into one late run.
+ * there was no leader, or that a correction of the clock skipped, are merged into one late run.
  */
 /** Starts the runs of services that have a cron schedule. */
 final class ScheduledRuns {
+    /**
+     * As in cron, a clock that is set back by more than this was wrong, and the schedule starts over. Otherwise a clock that was briefly
+     * years ahead would suspend every schedule for years.
+     */
+    private static final Duration LONGEST_REPEAT = Duration.ofHours(3);
+
     private ScheduledRuns() {}
 
     static void begin(Draft draft, Service service, Schedule schedule) {
@@ -26,27 +34,45 @@ final class ScheduledRuns {
             service.due().ifPresent(_ -> draft.put(new Change.PutService(service.due(Optional.empty()))));
             return;
         }
+        var wall = wall(draft);
         var due = service.due().filter(known -> known.timetable().equals(schedule.timetable()));
-        if (due.isEmpty()) {
-            var first = next(draft, schedule);
-            if (!service.due().equals(first)) {
-                draft.put(new Change.PutService(service.due(first)));
-            }
-            first.ifPresent(known -> draft.wakeAt(service, known.at()));
-        } else if (draft.now().isBefore(due.get().at())) {
-            draft.wakeAt(service, due.get().at());
-        } else {
+        if (due.isPresent() && !wall.isBefore(due.get().at())) {
             begin(draft, service, schedule, draft.roster(service).places());
+            return;
         }
+        // If the clock was set back, an earlier time may be ahead again. It can be used only if it is known not to have
+        // had its run.
+        var lastRun = service.due().isEmpty()
+                ? Optional.of(Due.NEVER)
+                : service.due().get().lastRun();
+        var next = due.isPresent() && lastRun.isEmpty() ? due : next(draft, schedule, lastRun.orElse(Due.NEVER));
+        if (!service.due().equals(next)) {
+            draft.put(new Change.PutService(service.due(next)));
+        }
+        next.ifPresent(known -> draft.wakeAt(service, known.at().minus(draft.wallOffset())));
     }
 
-    private static Optional<Due> next(Draft draft, Schedule schedule) {
-        return draft.next(schedule).map(at -> new Due(at, schedule.timetable()));
+    private static Instant wall(Draft draft) {
+        return draft.now().plus(draft.wallOffset());
+    }
+
+    private static Optional<Due> next(Draft draft, Schedule schedule, Instant lastRun) {
+        var stored = Optional.of(lastRun).filter(_ -> draft.state().settings().format() >= Due.LAST_RUN_FORMAT);
+        return draft.next(schedule, wall(draft))
+                .flatMap(at -> hasRun(draft, schedule, at, lastRun) ? draft.next(schedule, lastRun) : Optional.of(at))
+                .map(at -> new Due(at, schedule.timetable(), stored));
+    }
+
+    /** Whether the time was that of the last run, however late that started, or shortly before it. */
+    private static boolean hasRun(Draft draft, Schedule schedule, Instant at, Instant lastRun) {
+        return !at.isAfter(lastRun)
+                && (!at.plus(LONGEST_REPEAT).isBefore(lastRun)
+                        || draft.next(schedule, at).filter(lastRun::isBefore).isPresent());
     }
 
     private static void begin(Draft draft, Service service, Schedule schedule, List<Place> places) {
         var changes = new ArrayList<Change>();
-        changes.add(new Change.PutService(service.due(next(draft, schedule))));
+        changes.add(new Change.PutService(service.due(next(draft, schedule, wall(draft)))));
         var going = places.stream()
                 .flatMap(place -> place.staying().stream())
                 .filter(Task::alive)

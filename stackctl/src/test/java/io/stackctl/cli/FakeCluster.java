@@ -1,7 +1,5 @@
 package io.stackctl.cli;
 
-import io.stackctl.wire.proto.UpdateNodeReply;
-import io.stackctl.wire.proto.UpdateNodeRequest;
 import com.google.protobuf.ByteString;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
@@ -64,6 +62,8 @@ import io.stackctl.wire.proto.StackPhaseMessage;
 import io.stackctl.wire.proto.StackSpecMessage;
 import io.stackctl.wire.proto.StackStatusMessage;
 import io.stackctl.wire.proto.StackSummaryMessage;
+import io.stackctl.wire.proto.UpdateNodeReply;
+import io.stackctl.wire.proto.UpdateNodeRequest;
 import io.stackctl.wire.proto.UpdateServiceRequest;
 import io.stackctl.wire.proto.WatchEventsRequest;
 import io.stackctl.wire.proto.WatchStackRequest;
@@ -79,9 +79,9 @@ public final class FakeCluster implements AutoCloseable {
     public final List<Status> deployFailures = new CopyOnWriteArrayList<>();
 
     /** Errors that UpdateNode calls return, in order, before one succeeds. */
- final List<Status> nodeUpdateFailures = new CopyOnWriteArrayList<>();
+    final List<Status> nodeUpdateFailures = new CopyOnWriteArrayList<>();
 
-public final List<DeployRequest> deploys = new CopyOnWriteArrayList<>();
+    public final List<DeployRequest> deploys = new CopyOnWriteArrayList<>();
     final List<CreateContentRequest> created = new CopyOnWriteArrayList<>();
     public final List<StackStatus> states = new CopyOnWriteArrayList<>();
     final List<ServiceState> services = new CopyOnWriteArrayList<>();

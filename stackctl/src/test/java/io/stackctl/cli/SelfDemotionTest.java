@@ -9,7 +9,8 @@ import org.junit.jupiter.api.Test;
 
 /** The CLI is connected to the manager node-a. */
 class SelfDemotionTest {
-    private static final Status DEMOTED = Status.PERMISSION_DENIED.withDescription("Permission denied: node id-node-a is not a manager");
+    private static final Status DEMOTED =
+            Status.PERMISSION_DENIED.withDescription("Permission denied: node id-node-a is not a manager");
 
     private final FakeCluster cluster = new FakeCluster();
 
@@ -34,7 +35,9 @@ class SelfDemotionTest {
 
     @Test
     void theConnectedManagerIsDemotedLast() {
-        assertThat(CommandRun.of(cluster, "node", "demote", "node-a", "node-b").out().lines())
+        assertThat(CommandRun.of(cluster, "node", "demote", "node-a", "node-b")
+                        .out()
+                        .lines())
                 .containsExactly("Manager node-b demoted in the swarm.", "Manager node-a demoted in the swarm.");
     }
 }

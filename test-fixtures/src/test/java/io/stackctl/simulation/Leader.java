@@ -18,6 +18,7 @@ import io.stackctl.reconcile.Observed.NodeSight;
 import io.stackctl.reconcile.Reconciler;
 import io.stackctl.reconcile.StageTrace;
 import io.stackctl.reconcile.Tick;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,6 +49,7 @@ final class Leader {
     private final SortedMap<NodeId, Revision> applied = new TreeMap<>();
     private final SortedMap<NodeId, Instant> heard = new TreeMap<>();
     private Instant since = Instant.EPOCH;
+    private Duration wallOffset = Duration.ZERO;
     private Memo memo;
     private Optional<NodeLag> lag = Optional.empty();
     private int lastId;
@@ -115,6 +117,17 @@ final class Leader {
 
     String newId() {
         return "o%05d".formatted(++lastId);
+    }
+
+    /** Sets the wall clock, which only schedules follow. */
+    void setWallOffset(Duration offset) {
+        world.coverage.count(offset.compareTo(wallOffset) < 0 ? "clock set back" : "clock set forward");
+        wallOffset = offset;
+        news = true;
+    }
+
+    Instant wall() {
+        return world.now.plus(wallOffset);
     }
 
     /** Fails over to a new leader, which knows only the replicated state. */
@@ -231,7 +244,7 @@ final class Leader {
     private Observed observed(ClusterState state) {
         var sights = new TreeMap<NodeId, NodeSight>();
         heard.forEach((node, when) -> sights.put(node, new NodeSight(!World.down(state, node), appliedBy(node), when)));
-        return new Observed(world.now, since, sights, new EveryMinute());
+        return new Observed(world.now, since, sights, new EveryMinute()).withWallOffset(wallOffset);
     }
 
     /** Checks that a tick gives the same result with and without the memo. */

@@ -123,7 +123,8 @@ enum PlantedBug {
                     .keys()
                     .forEach(id ->
                             sights.put(id, new Observed.NodeSight(true, new Revision(Long.MAX_VALUE), observed.now())));
-            return new Observed(observed.now(), observed.since(), sights, observed.timetable());
+            return new Observed(observed.now(), observed.since(), sights, observed.timetable())
+                    .withWallOffset(observed.wallOffset());
         }
     },
     /** Restarts are not counted. */
@@ -160,7 +161,8 @@ enum PlantedBug {
     LEASE_COUNTED_FROM_BEFORE_THE_ELECTION {
         @Override
         Observed seen(ClusterState state, Observed observed) {
-            return new Observed(observed.now(), Instant.EPOCH, observed.nodes(), observed.timetable());
+            return new Observed(observed.now(), Instant.EPOCH, observed.nodes(), observed.timetable())
+                    .withWallOffset(observed.wallOffset());
         }
     },
     /** A rollout finishes as soon as all tasks are serving, ignoring the monitor period. */

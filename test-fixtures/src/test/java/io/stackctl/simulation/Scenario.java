@@ -99,6 +99,9 @@ final class Scenario {
         var end = world.now.plusSeconds(90);
         new FaultInjector(world, requests, specs, end).begin();
         ManualOperations.begin(world, requests, specs, seed, end);
+        if (Math.floorMod(seed, 3L) == 1) {
+            ClockSteps.begin(world, seed, end);
+        }
         if (Math.floorMod(seed, 5L) == 0) {
             Stalls.begin(world, end);
         }

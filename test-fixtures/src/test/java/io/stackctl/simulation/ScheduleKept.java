@@ -4,13 +4,21 @@ import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.spec.Schedule.Overlap;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Each scheduled time starts one run, even across a leader change, and no run starts at other times. */
+/** Each scheduled time starts one run, even across a leader change or a step of the clock, and no run starts at other times. */
 final class ScheduleKept implements Invariant {
+    /** A clock that is set back by more than this restarts the schedule. */
+    private static final Duration LONGEST_REPEAT = Duration.ofHours(3);
+
+    /** The wall-clock minute of each service's last run since it was started. */
+    private final Map<ServiceId, Instant> lastRuns = new TreeMap<>();
+
     private ClusterState before = ClusterState.EMPTY;
 
     @Override
@@ -33,10 +41,24 @@ final class ScheduleKept implements Invariant {
             }
             boolean turn = was.get()
                     .due()
-                    .filter(due -> !world.now.isBefore(due.at())
+                    .filter(due -> !world.leader.wall().isBefore(due.at())
                             && !service.due().equals(was.get().due()))
                     .isPresent();
             int runs = runs(begun, service.id());
+            if (service.due().isEmpty()) {
+                lastRuns.remove(service.id());
+            } else if (turn) {
+                var minute = world.leader.wall().truncatedTo(ChronoUnit.MINUTES);
+                var last = lastRuns.put(service.id(), minute);
+                Violation.unless(
+                        last == null
+                                || minute.isAfter(last)
+                                || minute.isBefore(last.minus(LONGEST_REPEAT).plusSeconds(60)),
+                        "a run for %s follows one for %s: %s",
+                        minute,
+                        last,
+                        service);
+            }
             if (turn) {
                 world.coverage.hit(Fault.SCHEDULED_RUN);
             }
@@ -57,12 +79,23 @@ final class ScheduleKept implements Invariant {
 
     @Override
     public void afterStep(World world) {
-        Instant now = world.now;
+        Instant now = world.leader.wall();
         for (var service : world.state.services()) {
             boolean late = service.due()
                     .filter(due -> !service.stopped() && !service.removing() && !now.isBefore(due.at()))
                     .isPresent();
             Violation.unless(!late, "a run is still due after the leader's turn: %s", service);
+            var last = lastRuns.getOrDefault(service.id(), now);
+            var from =
+                    last.isAfter(now) && !last.isAfter(now.plus(LONGEST_REPEAT).plusSeconds(60)) ? last : now;
+            Violation.unless(
+                    service.removing()
+                            || service.due()
+                                    .filter(due -> due.at().isAfter(from.plusSeconds(60)))
+                                    .isEmpty(),
+                    "the schedule does not follow the clock, which shows %s: %s",
+                    now,
+                    service);
         }
     }
 }

@@ -87,6 +87,38 @@ class ScheduleTest {
         assertThat(numbers()).containsExactly(1, 2);
     }
 
+    @Test
+    void aClockThatIsSetBackRepeatsNoRunEvenUnderANewLeader() {
+        deploy(backup("batch:1", Overlap.SKIP));
+        until("00:02:30");
+        world.leader.setWallOffset(Duration.ofMinutes(-2));
+        world.leader.change();
+        until("00:04:50");
+        assertThat(numbers()).containsExactly(1, 2);
+        until("00:05:10");
+        assertThat(numbers()).containsExactly(1, 2, 3);
+    }
+
+    @Test
+    void aJobThatWasDeployedWhileTheClockWasAheadRunsAtItsFirstCorrectTime() {
+        world.leader.setWallOffset(Duration.ofMinutes(10));
+        deploy(backup("batch:1", Overlap.SKIP));
+        until("00:00:30");
+        world.leader.setWallOffset(Duration.ZERO);
+        until("00:01:10");
+        assertThat(numbers()).containsExactly(1);
+    }
+
+    @Test
+    void theRunsThatAClockSkipsBecomeOneLateRun() {
+        deploy(backup("batch:1", Overlap.ALLOW));
+        until("00:00:30");
+        world.leader.setWallOffset(Duration.ofMinutes(10));
+        until("00:00:50");
+        assertThat(numbers()).containsExactly(1);
+        assertThat(service().due().map(Due::at)).contains(Instant.parse("1970-01-01T00:11:00Z"));
+    }
+
     private void deploy(ServiceSpec spec) {
         requests.deploy(spec);
         requests.deployed();

@@ -45,10 +45,12 @@ public final class ServiceCodec {
                         .setNetwork(network.value())
                         .setAddress(address.bits())));
         service.canary().ifPresent(message::setCanary);
-        service.due()
-                .ifPresent(due -> message.setDue(DueMessage.newBuilder()
-                        .setAt(Scalars.toMessage(due.at()))
-                        .setTimetable(due.timetable())));
+        service.due().ifPresent(due -> {
+            var stored =
+                    DueMessage.newBuilder().setAt(Scalars.toMessage(due.at())).setTimetable(due.timetable());
+            due.lastRun().ifPresent(last -> stored.setLastRun(Scalars.toMessage(last)));
+            message.setDue(stored);
+        });
         service.transit().forEach(port -> message.addTransit(PortCodec.toMessage(port)));
         return message.build();
     }
@@ -81,7 +83,10 @@ public final class ServiceCodec {
                 Decoding.when(
                         message.hasDue(),
                         message.getDue(),
-                        due -> new Due(Scalars.fromMessage(due.getAt()), due.getTimetable())));
+                        due -> new Due(
+                                Scalars.fromMessage(due.getAt()),
+                                due.getTimetable(),
+                                Decoding.when(due.hasLastRun(), due.getLastRun(), last -> Scalars.fromMessage(last)))));
     }
 
     private static ProgressMessage progress(Progress progress) {

@@ -1,13 +1,11 @@
 package io.stackctl.cli.client;
 
-import io.stackctl.wire.proto.ListNodesRequest;
-import io.stackctl.cluster.NodesNamed;
-import io.stackctl.wire.DecodeException;
-import io.grpc.StatusRuntimeException;
-import java.util.concurrent.atomic.AtomicInteger;
 import io.grpc.Channel;
+import io.grpc.StatusRuntimeException;
 import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodesNamed;
 import io.stackctl.cluster.Trust;
+import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.NodeCodec;
 import io.stackctl.wire.Pairs;
 import io.stackctl.wire.proto.ControlGrpc;
@@ -17,6 +15,7 @@ import io.stackctl.wire.proto.DiagnoseRequest;
 import io.stackctl.wire.proto.ExternalAuthoritiesMessage;
 import io.stackctl.wire.proto.JoinClusterRequest;
 import io.stackctl.wire.proto.JoinTokenRequest;
+import io.stackctl.wire.proto.ListNodesRequest;
 import io.stackctl.wire.proto.MoveNodeRequest;
 import io.stackctl.wire.proto.NodeProbesGrpc;
 import io.stackctl.wire.proto.ProbeHostsRequest;
@@ -33,6 +32,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** Manages the swarm and its nodes. Calls behave as in {@link ClusterClient}. */
 public final class SwarmClient {
@@ -204,7 +204,8 @@ public final class SwarmClient {
                 return control().updateNode(request.build()).getChanged();
             });
         } catch (ClusterException refused) {
-            // A demotion closes the node's connections, which can lose the reply. The retry is then refused because the demotion succeeded.
+            // A demotion closes the node's connections, which can lose the reply. The retry is then refused because the
+            // demotion succeeded.
             boolean noManager = refused.reason() == ClusterException.Reason.NO_CLUSTER
                     || String.valueOf(refused.getMessage()).endsWith(" is not a manager");
             if (demotesItself && attempts.get() > 1 && noManager) {
@@ -217,10 +218,13 @@ public final class SwarmClient {
     /** Whether the ID or hostname refers to the manager that this client is connected to. False if that cannot be determined. */
     public boolean isConnectedManager(String node) {
         try {
-            var reply = control().withInterceptors(new StaleReads(_ -> {})).listNodes(ListNodesRequest.getDefaultInstance());
+            var reply = control()
+                    .withInterceptors(new StaleReads(_ -> {}))
+                    .listNodes(ListNodesRequest.getDefaultInstance());
             return NodesNamed.of(ResponseMessages.nodes(reply.getNodesList()), node)
                     .only()
-                    .filter(found -> found.role() == Node.Role.MANAGER && found.id().value().equals(reply.getSelf()))
+                    .filter(found -> found.role() == Node.Role.MANAGER
+                            && found.id().value().equals(reply.getSelf()))
                     .isPresent();
         } catch (StatusRuntimeException | DecodeException reportedByTheUpdate) {
             return false;

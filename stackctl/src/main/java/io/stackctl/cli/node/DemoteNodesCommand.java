@@ -1,6 +1,5 @@
 package io.stackctl.cli.node;
 
-import java.util.stream.Collectors;
 import io.stackctl.cli.client.SwarmClient;
 import io.stackctl.cli.command.CommandContext;
 import io.stackctl.cli.command.ExitCode;
@@ -10,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -41,7 +41,8 @@ public final class DemoteNodesCommand implements Callable<Integer> {
         try (var client = context.connect()) {
             // The connected manager comes last, because it cannot demote the others once it is a worker.
             var connected = nodes.stream()
-                    .collect(Collectors.partitioningBy(node -> nodes.size() > 1 && client.swarm().isConnectedManager(node)));
+                    .collect(Collectors.partitioningBy(
+                            node -> nodes.size() > 1 && client.swarm().isConnectedManager(node)));
             var ordered = new ArrayList<>(connected.getOrDefault(false, List.of()));
             ordered.addAll(connected.getOrDefault(true, List.of()));
             for (var node : ordered) {

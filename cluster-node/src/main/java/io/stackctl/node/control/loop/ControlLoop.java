@@ -33,6 +33,9 @@ import org.slf4j.LoggerFactory;
 public final class ControlLoop implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ControlLoop.class);
 
+    /** Nothing signals that the wall clock was set, so the loop checks it while it waits for a timer. */
+    private static final Duration WALL_CLOCK_CHECK = Duration.ofSeconds(1);
+
     private final Store store;
     private final Ids ids;
     private final InstantSource wall;
@@ -47,6 +50,7 @@ public final class ControlLoop implements AutoCloseable {
     private final DurationHistogram writes = new DurationHistogram();
     private volatile CompletableFuture<Void> elected = new CompletableFuture<>();
     private volatile OptionalLong term = OptionalLong.empty();
+    private volatile Optional<LeaderClock> leaderClock = Optional.empty();
     private volatile boolean closed;
 
     /**
@@ -119,6 +123,11 @@ public final class ControlLoop implements AutoCloseable {
     /** Returns the term in which this manager is the leader, or empty if it believes that it is not. */
     public OptionalLong leadership() {
         return term;
+    }
+
+    /** Returns the time on which the times in the state are based, or empty if this manager is not the leader. */
+    public Optional<Instant> leaderTime() {
+        return leaderClock.map(LeaderClock::now);
     }
 
     /** The histogram of turn durations. */
@@ -271,20 +280,22 @@ public final class ControlLoop implements AutoCloseable {
                 store,
                 started.term(),
                 clock,
-                new ContainedReconciler(reconcilers, quarantines, ids),
+                new ContainedReconciler(() -> withWallClock(reconcilers.get(), clock), quarantines, ids),
                 quarantines,
                 safeMode,
                 ids,
                 writes);
+        leaderClock = Optional.of(clock);
         term = OptionalLong.of(started.term());
         elected.complete(null);
         try {
-            turns(leadership, started);
+            turns(leadership, clock, started);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
             elected = new CompletableFuture<>();
             term = OptionalLong.empty();
+            leaderClock = Optional.empty();
             leadership.leftOver().forEach(ControlLoop::turnAway);
         }
         if (Thread.interrupted()) {
@@ -292,7 +303,12 @@ public final class ControlLoop implements AutoCloseable {
         }
     }
 
-    private void turns(Leadership leadership, Message.LeaderStarted started) throws InterruptedException {
+    private static TickSource withWallClock(TickSource reconciler, LeaderClock clock) {
+        return (state, observed, ids) -> reconciler.tick(state, observed.withWallOffset(clock.wallOffset()), ids);
+    }
+
+    private void turns(Leadership leadership, LeaderClock clock, Message.LeaderStarted started)
+            throws InterruptedException {
         Optional<Instant> wakeAt = Optional.of(leadership.now());
         while (!closed && !leadership.lost()) {
             if (leadership.unfinished()) {
@@ -303,6 +319,9 @@ public final class ControlLoop implements AutoCloseable {
                 continue;
             }
             var batch = next(leadership, wakeAt);
+            if (batch.isEmpty() && wakeAt.filter(clock.now()::isBefore).isPresent() && !clock.wallStepped()) {
+                continue;
+            }
             if (batch.stream().anyMatch(message -> message instanceof Message.LeaderStopped)) {
                 batch.forEach(ControlLoop::turnAway);
                 return;
@@ -314,7 +333,7 @@ public final class ControlLoop implements AutoCloseable {
         }
     }
 
-    /** Returns the queued messages. Waits for at least one, unless the wake-up time arrives first. */
+    /** Returns the queued messages. Waits for at least one, unless it is time to wake up or to check the wall clock. */
     private List<Message> next(Leadership leadership, Optional<Instant> wakeAt) throws InterruptedException {
         var batch = new ArrayList<Message>();
         var first =
@@ -344,7 +363,7 @@ public final class ControlLoop implements AutoCloseable {
 
     private static long waiting(Leadership leadership, Instant until) {
         var left = Duration.between(leadership.now(), until);
-        return left.isNegative() ? 0 : Math.min(left.toNanos(), TimeUnit.HOURS.toNanos(1));
+        return left.isNegative() ? 0 : (left.compareTo(WALL_CLOCK_CHECK) < 0 ? left : WALL_CLOCK_CHECK).toNanos();
     }
 
     private List<Message> drain() {

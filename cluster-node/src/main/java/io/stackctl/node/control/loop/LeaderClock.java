@@ -8,14 +8,21 @@ import java.util.function.LongSupplier;
 /**
  * The clock of one leader term. It starts at the later of the wall clock and the last transaction's time, then follows
  * a monotonic clock. Cluster time therefore never goes backward, even if a wall clock is adjusted or the leader
- * changes.
+ * changes. Cron schedules follow the wall clock, through {@link #wallOffset}.
  */
 final class LeaderClock {
+    /** Smaller differences arise from reading two clocks one after the other. */
+    private static final Duration SMALLEST_STEP = Duration.ofMillis(500);
+
+    private final InstantSource wall;
     private final Instant origin;
     private final long originNanos;
     private final LongSupplier nanos;
 
-    private LeaderClock(Instant origin, LongSupplier nanos) {
+    private Duration wallOffset = Duration.ZERO;
+
+    private LeaderClock(Instant origin, InstantSource wall, LongSupplier nanos) {
+        this.wall = wall;
         this.origin = origin;
         this.nanos = nanos;
         this.originNanos = nanos.getAsLong();
@@ -23,10 +30,23 @@ final class LeaderClock {
 
     static LeaderClock startingAt(Instant lastTransaction, InstantSource wall, LongSupplier nanos) {
         var now = wall.instant();
-        return new LeaderClock(now.isAfter(lastTransaction) ? now : lastTransaction, nanos);
+        return new LeaderClock(now.isAfter(lastTransaction) ? now : lastTransaction, wall, nanos);
     }
 
     Instant now() {
         return origin.plus(Duration.ofNanos(nanos.getAsLong() - originNanos));
+    }
+
+    /** How far the wall clock is ahead of {@link #now}. Changes only when the wall clock is set. For the control loop's thread only. */
+    Duration wallOffset() {
+        if (wallStepped()) {
+            wallOffset = Duration.between(now(), wall.instant());
+        }
+        return wallOffset;
+    }
+
+    /** Whether the wall clock has been set since the last call of {@link #wallOffset}. */
+    boolean wallStepped() {
+        return Duration.between(now(), wall.instant()).minus(wallOffset).abs().compareTo(SMALLEST_STEP) >= 0;
     }
 }

@@ -1,9 +1,5 @@
 package io.stackctl.node.engineapi.calls;
 
-import io.stackctl.wire.proto.DaemonStatusRequest;
-import io.stackctl.wire.proto.DaemonGrpc;
-import io.stackctl.wire.proto.UpdateNodeReply;
-import java.util.concurrent.atomic.AtomicInteger;
 import com.google.protobuf.ByteString;
 import io.grpc.Channel;
 import io.grpc.Status;
@@ -27,6 +23,8 @@ import io.stackctl.wire.proto.ControlGrpc.ControlBlockingStub;
 import io.stackctl.wire.proto.CreateContentRequest;
 import io.stackctl.wire.proto.CreateNetworkRequest;
 import io.stackctl.wire.proto.CreateServiceRequest;
+import io.stackctl.wire.proto.DaemonGrpc;
+import io.stackctl.wire.proto.DaemonStatusRequest;
 import io.stackctl.wire.proto.LabelContentRequest;
 import io.stackctl.wire.proto.ProblemKind;
 import io.stackctl.wire.proto.RemoveContentsReply;
@@ -34,6 +32,7 @@ import io.stackctl.wire.proto.RemoveContentsRequest;
 import io.stackctl.wire.proto.RemoveNodeRequest;
 import io.stackctl.wire.proto.RollbackServiceRequest;
 import io.stackctl.wire.proto.ServiceConductMessage;
+import io.stackctl.wire.proto.UpdateNodeReply;
 import io.stackctl.wire.proto.UpdateNodeRequest;
 import io.stackctl.wire.proto.UpdateServiceRequest;
 import java.time.Duration;
@@ -42,6 +41,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
 /** Implements changes as calls to this node's own daemon, which forwards them to the leader. */
@@ -87,7 +87,9 @@ public final class ControlChanges implements Changes {
      */
     private static boolean passes(StatusRuntimeException refused) {
         var code = refused.getStatus().getCode();
-        return code == Status.Code.UNAVAILABLE || code == Status.Code.ABORTED || is(ProblemKind.PROBLEM_KIND_LOCKED, refused);
+        return code == Status.Code.UNAVAILABLE
+                || code == Status.Code.ABORTED
+                || is(ProblemKind.PROBLEM_KIND_LOCKED, refused);
     }
 
     private static boolean is(ProblemKind kind, StatusRuntimeException refused) {
@@ -246,7 +248,8 @@ public final class ControlChanges implements Changes {
             try {
                 return control.updateNode(request);
             } catch (StatusRuntimeException refused) {
-                // A demotion closes the node's connections, which can lose the reply. The retry is then refused because the demotion succeeded.
+                // A demotion closes the node's connections, which can lose the reply. The retry is then refused because
+                // the demotion succeeded.
                 if (demotesItself && attempts.get() > 1 && isNoManager(refused)) {
                     return UpdateNodeReply.getDefaultInstance();
                 }
