@@ -18,6 +18,7 @@ import java.util.function.Consumer;
  * @param onFailure overrides each service's update failure action; empty if the user did not specify it
  * @param rest present while the services are unchanged because pre-deploy commands must run first
  * @param caller the identity that the manager verified; empty for an automatic rollback, and before log format 7
+ * @param deadline when the latest deploy of a project with this revision times out; empty if no client waits for it
  */
 public record StackRevision(
         long number,
@@ -33,7 +34,8 @@ public record StackRevision(
         Result result,
         Optional<OnFailure> onFailure,
         Optional<Rest> rest,
-        String caller) {
+        String caller,
+        Optional<Instant> deadline) {
     /**
      * How the services are updated after the pre-deploy commands. {@code canary} is the canary size; empty to update
      * all tasks.
@@ -64,6 +66,40 @@ public record StackRevision(
         networks = List.copyOf(networks);
         secrets = List.copyOf(secrets);
         configs = List.copyOf(configs);
+    }
+
+    /** Creates a revision without a deadline. */
+    public StackRevision(
+            long number,
+            Instant at,
+            String author,
+            String message,
+            Optional<String> gitRevision,
+            Optional<Long> restores,
+            SortedMap<String, SpecKey> services,
+            List<NetworkId> networks,
+            List<SecretId> secrets,
+            List<ConfigId> configs,
+            Result result,
+            Optional<OnFailure> onFailure,
+            Optional<Rest> rest,
+            String caller) {
+        this(
+                number,
+                at,
+                author,
+                message,
+                gitRevision,
+                restores,
+                services,
+                networks,
+                secrets,
+                configs,
+                result,
+                onFailure,
+                rest,
+                caller,
+                Optional.empty());
     }
 
     /** Creates a revision without a verified caller. */
@@ -141,6 +177,10 @@ public record StackRevision(
         return copy(copy -> copy.caller = other);
     }
 
+    public StackRevision withDeadline(Optional<Instant> other) {
+        return copy(copy -> copy.deadline = other);
+    }
+
     public StackRevision withServices(SortedMap<String, SpecKey> others) {
         return copy(copy -> copy.services = others);
     }
@@ -189,6 +229,7 @@ public record StackRevision(
         Optional<OnFailure> onFailure = onFailure();
         Optional<Rest> rest = rest();
         String caller = caller();
+        Optional<Instant> deadline = deadline();
 
         StackRevision build() {
             return new StackRevision(
@@ -205,7 +246,8 @@ public record StackRevision(
                     result,
                     onFailure,
                     rest,
-                    caller);
+                    caller,
+                    deadline);
         }
     }
 }

@@ -35,6 +35,9 @@ public record Status(
         boolean halted,
         List<String> warnings,
         SortedMap<String, String> anonymousVolumes) {
+    /** The start of {@link #error} while a task that fails its health check keeps running. */
+    public static final String UNHEALTHY = "unhealthy";
+
     private static final int HOST_PORT_LENGTH = 10;
     private static final SortedMap<String, String> NO_VOLUMES = Immutable.emptyMap();
 
@@ -95,6 +98,12 @@ public record Status(
     public static Status of(Phase phase, Instant at, String message) {
         return new Status(
                 phase, at, message, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), List.of());
+    }
+
+    /** Whether the container runs but fails its health check. Only a project's tasks stay in that state. */
+    public boolean unhealthy() {
+        return phase.started()
+                && error.filter(text -> text.startsWith(UNHEALTHY)).isPresent();
     }
 
     /** The approximate serialized length. */

@@ -28,6 +28,7 @@ public record ServiceCounts(long running, long wanted, long completed) {
         long running = tasks.stream()
                 .filter(task -> task.phase() == Phase.RUNNING
                         && !task.status().halted()
+                        && !task.status().unhealthy()
                         && task.node().filter(down::contains).isEmpty())
                 .count();
         long staying = tasks.stream().filter(Task::staying).filter(Task::alive).count();

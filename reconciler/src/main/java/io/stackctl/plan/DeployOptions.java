@@ -3,6 +3,7 @@ package io.stackctl.plan;
 import io.stackctl.cluster.CanarySize;
 import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.StackRevision;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -15,6 +16,7 @@ import java.util.Optional;
  * @param keep the number of stack revisions to retain, at least one
  * @param canary how many tasks of each changed service are updated before the user promotes the release; empty for all
  * @param renewAnonymousVolumes whether services whose anonymous volumes are kept get new ones
+ * @param timeout how long the tasks of a project have to become healthy; empty for each service's progress deadline
  */
 public record DeployOptions(
         boolean prune,
@@ -23,9 +25,22 @@ public record DeployOptions(
         Optional<StackRevision.OnFailure> onFailure,
         int keep,
         Optional<CanarySize> canary,
-        boolean renewAnonymousVolumes) {
+        boolean renewAnonymousVolumes,
+        Optional<Duration> timeout) {
     public DeployOptions {
         keep = Math.clamp(keep, 1, Limits.STACK_REVISIONS_MOST);
+    }
+
+    /** Creates options without a timeout. */
+    public DeployOptions(
+            boolean prune,
+            boolean allowPending,
+            Optional<String> reviewed,
+            Optional<StackRevision.OnFailure> onFailure,
+            int keep,
+            Optional<CanarySize> canary,
+            boolean renewAnonymousVolumes) {
+        this(prune, allowPending, reviewed, onFailure, keep, canary, renewAnonymousVolumes, Optional.empty());
     }
 
     /** Creates options that renew no volumes. */

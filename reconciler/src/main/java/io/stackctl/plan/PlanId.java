@@ -25,7 +25,8 @@ final class PlanId {
             text.append('\n')
                     .append(step.subject())
                     .append(' ')
-                    .append(step.getClass().getSimpleName());
+                    // A task that ends after the review does not make the plan stale.
+                    .append((step.onlyRestarts() ? PlanStep.Keep.class : step.getClass()).getSimpleName());
         }
         for (var planned : draft.planned) {
             planned.before().ifPresent(service -> text.append('\n').append(service.spec()));

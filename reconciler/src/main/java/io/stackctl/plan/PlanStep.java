@@ -53,4 +53,11 @@ public sealed interface PlanStep {
             STACK_REMOVED
         }
     }
+
+    /** Whether the step changes no spec, and only starts the ended tasks of a project's service again. */
+    default boolean onlyRestarts() {
+        return this instanceof Change change
+                && change.fields().size() == 1
+                && change.fields().getFirst().path().equals(ServiceStartStep.ENDED);
+    }
 }

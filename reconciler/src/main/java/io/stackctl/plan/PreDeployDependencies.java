@@ -1,11 +1,13 @@
 package io.stackctl.plan;
 
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.SpecVersion;
 import io.stackctl.release.Release;
 import io.stackctl.spec.Immutable;
+import io.stackctl.spec.ProjectLifecycle;
 import io.stackctl.spec.RunOnce;
 import io.stackctl.spec.ServiceSpec.Dependencies;
 import io.stackctl.spec.ServiceSpec.Dependencies.Condition;
@@ -118,12 +120,23 @@ public final class PreDeployDependencies {
         return release.service(key.service())
                 .map(live -> live.stopped()
                         ? !WaitingRevision.stoppedSince(live, began)
-                        : isNew(release, key)
-                                && (live.version().compareTo(key.version()) < 0
-                                        || Release.failure(live)
-                                                .filter(paused -> paused.at().isBefore(began))
-                                                .isPresent()))
+                        : hasEnded(live)
+                                || (isNew(release, key)
+                                        && (live.version().compareTo(key.version()) < 0
+                                                || Release.failure(live)
+                                                        .filter(paused ->
+                                                                paused.at().isBefore(began))
+                                                        .isPresent())))
                 .orElseGet(() -> awaitsCreation(release, key));
+    }
+
+    /** A project's server that is down, as after a reboot. The previous version of a one-shot service must not run again. */
+    private boolean hasEnded(Service live) {
+        var spec = state.spec(live);
+        return (live.progress() instanceof Progress.Settled || live.progress() instanceof Progress.RolledBack)
+                && !spec.mode().job()
+                && !ProjectLifecycle.isOneShot(spec)
+                && EndedSlots.count(state, live, spec, release.revision().at()) > 0;
     }
 
     private boolean blocked(SpecKey key) {

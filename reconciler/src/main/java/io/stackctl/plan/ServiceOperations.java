@@ -12,6 +12,7 @@ import io.stackctl.release.Claims;
 import io.stackctl.release.Release;
 import io.stackctl.release.ReleaseOperation;
 import io.stackctl.release.Transition;
+import io.stackctl.spec.ProjectLifecycle;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -109,7 +110,7 @@ public final class ServiceOperations {
     private static Service after(ClusterState state, Service live, Operation operation, Instant now) {
         return switch (operation) {
             case STOP -> live.stopped() ? live : stopped(live, now);
-            case START -> live.stopped() ? live.started(resumed(state, live, now), now) : live;
+            case START -> started(state, live, now);
             case PAUSE -> live.with(paused(live.progress(), "on request", now));
             case RESUME -> live.stopped() || Claims.isFinishedJob(live) ? live : live.with(resumed(state, live, now));
             case PROMOTE ->
@@ -117,6 +118,19 @@ public final class ServiceOperations {
                         ? live
                         : live.with(resumed(state, live, now)).withCanary(Optional.empty());
         };
+    }
+
+    /** A project's services start in a rollout, which keeps their order and also starts those that have ended. */
+    private static Service started(ClusterState state, Service live, Instant now) {
+        var spec = state.spec(live);
+        boolean atRest = live.progress() instanceof Progress.Settled || live.progress() instanceof Progress.RolledBack;
+        if (atRest
+                && ProjectLifecycle.applies(spec)
+                && (live.stopped() || EndedSlots.count(state, live, spec, now) > 0)) {
+            var born = new Birth(state.revision().next(), 0);
+            return live.started(new ServiceTransition(state, false, Optional.empty(), now, born).rolling(spec), now);
+        }
+        return live.stopped() ? live.started(resumed(state, live, now), now) : live;
     }
 
     /** The message to show if no service can be paused, resumed or promoted; empty otherwise. */

@@ -75,6 +75,9 @@ final class ServicePlanner {
         } else if (move.resumes(live, wanted)) {
             draft.put(PlannedService.changed(draft.state(), live, move.resumed(live, wanted), wanted));
             draft.steps.add(new PlanStep.Change(Subject.of(live), List.of(), new Effect.Resumed()));
+        } else if (move.ended(live, wanted) > 0) {
+            draft.put(PlannedService.changed(draft.state(), live, move.restarted(live, wanted), running));
+            draft.steps.add(ServiceStartStep.ended(draft.state(), live, running, wanted, move.ended(live, wanted)));
         } else {
             draft.keep(live, PlanStep.Keep.Reason.UNCHANGED);
         }
@@ -84,13 +87,19 @@ final class ServicePlanner {
         var base = draft.hasFiles() ? live : withScaledPrevious(live, running, wanted);
         var moved = move.moved(base, running, wanted, draft.nextVersion(live));
         draft.put(PlannedService.changed(draft.state(), live, moved, wanted));
-        draft.steps.add(
-                move.starts(live)
-                        ? ServiceStartStep.step(draft.state(), live, running, wanted)
-                        : new PlanStep.Change(
-                                Subject.of(live),
-                                SpecDiff.between(running, wanted).fields(),
-                                Effects.of(draft.state(), live, running, wanted)));
+        draft.steps.add(step(live, running, wanted));
+    }
+
+    private PlanStep step(Service live, ServiceSpec running, ServiceSpec wanted) {
+        if (move.starts(live)) {
+            return ServiceStartStep.step(draft.state(), live, running, wanted);
+        }
+        var effect = Effects.of(draft.state(), live, running, wanted);
+        int ended = move.ended(live, wanted);
+        return ended > 0 && !(effect instanceof Effect.TasksReplaced)
+                ? ServiceStartStep.ended(draft.state(), live, running, wanted, ended)
+                : new PlanStep.Change(
+                        Subject.of(live), SpecDiff.between(running, wanted).fields(), effect);
     }
 
     /** Scaling during an update also scales the spec that the service would roll back to, so that a failed update keeps the replica count. */

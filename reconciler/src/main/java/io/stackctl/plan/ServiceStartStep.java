@@ -4,15 +4,31 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Service;
 import io.stackctl.spec.ServiceSpec;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
-/** Builds the plan step for a stopped service that the plan starts again. */
+/** Builds the plan step for a stopped or ended service that the plan starts again. */
 final class ServiceStartStep {
+    /** The pseudo-field that counts the ended tasks. */
+    static final String ENDED = "ended tasks";
+
     private ServiceStartStep() {}
 
     static PlanStep step(ClusterState state, Service stopped, ServiceSpec running, ServiceSpec wanted) {
         var fields = new ArrayList<>(SpecDiff.between(running, wanted).fields());
         fields.add(new FieldChange("stopped", Optional.of("true"), Optional.empty(), false, false));
         return new PlanStep.Change(Subject.of(stopped), fields, new Effect.Scaled(0, TaskCounts.wanted(state, wanted)));
+    }
+
+    /** For a service that keeps its other tasks. */
+    static PlanStep ended(ClusterState state, Service live, ServiceSpec running, ServiceSpec wanted, int ended) {
+        var fields = new ArrayList<>(
+                Images.same(running, wanted)
+                        ? List.<FieldChange>of()
+                        : SpecDiff.between(running, wanted).fields());
+        fields.add(new FieldChange(ENDED, Optional.of(Integer.toString(ended)), Optional.of("0"), false, false));
+        int before = Math.max(0, TaskCounts.wanted(state, running) - ended);
+        return new PlanStep.Change(
+                Subject.of(live), fields, new Effect.Scaled(before, TaskCounts.wanted(state, wanted)));
     }
 }

@@ -8,6 +8,7 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.SpecVersion;
 import io.stackctl.release.Scaling;
+import io.stackctl.spec.ProjectLifecycle;
 import io.stackctl.spec.ServiceSpec;
 import java.time.Instant;
 import java.util.Optional;
@@ -42,8 +43,21 @@ record ServiceTransition(ClusterState state, boolean deploys, Optional<CanarySiz
         return live.stopped() && deploys;
     }
 
+    /** Starts the service with its current spec. The canary applies only if an update to that spec is unfinished. */
     Service started(Service live, ServiceSpec wanted) {
-        return live.started(rolling(wanted), now).withCanary(Optional.empty());
+        boolean unfinished =
+                live.progress() instanceof Progress.Paused paused && paused.direction() == Progress.Direction.FORWARD;
+        return live.started(rolling(wanted), now)
+                .withCanary(canary(live, wanted, false).filter(_ -> unfinished));
+    }
+
+    /** How many ended tasks the deploy of a project starts again. */
+    int ended(Service live, ServiceSpec wanted) {
+        return deploys ? EndedSlots.count(state, live, wanted, now) : 0;
+    }
+
+    Service restarted(Service live, ServiceSpec wanted) {
+        return live.with(rolling(wanted));
     }
 
     /** A paused rollout resumes. A held canary resumes only if the deploy allows it more slots. */
@@ -65,9 +79,15 @@ record ServiceTransition(ClusterState state, boolean deploys, Optional<CanarySiz
     /** A change that replaces no task needs no rollout, unless one is already in progress. */
     Service moved(Service live, ServiceSpec running, ServiceSpec wanted, SpecVersion next) {
         boolean replaces = Replacement.needed(running, wanted);
+        // In a project, every task that a deploy starts waits for its dependencies, which takes a rollout.
+        boolean restarts = starts(live) || ended(live, wanted) > 0;
+        boolean grows = deploys
+                && ProjectLifecycle.applies(wanted)
+                && TaskCounts.wanted(state, wanted) > TaskCounts.wanted(state, running);
         var progress = switch (live.progress()) {
-            case Progress.Settled settled when !replaces -> settled;
-            case Progress.Rolling rolling when !replaces -> rolling.goingOn(TaskCounts.wanted(state, wanted));
+            case Progress.Settled settled when !replaces && !restarts && !grows -> settled;
+            case Progress.Rolling rolling
+            when !replaces && !restarts -> rolling.goingOn(TaskCounts.wanted(state, wanted));
             case Progress.Paused paused when !replaces && paused.asked() && !deploys -> paused;
             case Progress _ -> rolling(wanted);
         };
@@ -80,7 +100,7 @@ record ServiceTransition(ClusterState state, boolean deploys, Optional<CanarySiz
                 .moved(next, progress, now)
                 .withPorts(ServicePlanner.ports(live, running, wanted))
                 .withCanary(canary(live, wanted, replaces));
-        return starts(live) ? started(moved, wanted) : moved;
+        return starts(live) ? moved.started(progress, now) : moved;
     }
 
     /**
@@ -88,7 +108,7 @@ record ServiceTransition(ClusterState state, boolean deploys, Optional<CanarySiz
      * canary size.
      */
     private Optional<Integer> canary(Service live, ServiceSpec wanted, boolean replaces) {
-        if (wanted.mode().job()) {
+        if (wanted.mode().job() || ProjectLifecycle.isOneShot(wanted)) {
             return Optional.empty(); // A job serves no clients, and other services may wait for all of its tasks.
         }
         return deploys || replaces ? canary.map(size -> size.slots(TaskCounts.wanted(state, wanted))) : live.canary();

@@ -8,7 +8,7 @@ import java.util.List;
  *
  * @param id the same for the same files and the same live objects; a different ID means that the plan is stale
  * @param from the current revision; 0 for a new stack
- * @param to the revision that the plan creates; equal to {@code from} if there is nothing to do
+ * @param to the revision that the plan creates; equal to {@code from} if it changes no object
  * @param steps one step per object of the stack, ordered by kind (network, secret, config, service), then by name
  * @param warnings the warnings to show to the user
  * @param changes the transaction that applies the plan; empty if there is nothing to do
@@ -66,6 +66,11 @@ public record StackPlan(
     /** Whether the plan changes nothing: it creates no revision and affects no task. */
     public boolean isEmpty() {
         return changes.isEmpty();
+    }
+
+    /** Whether the plan does more than start a project's ended tasks again, which needs no revision. */
+    public boolean changesStack() {
+        return !isEmpty() && (to != from || steps.stream().noneMatch(PlanStep::onlyRestarts));
     }
 
     public Summary summary() {

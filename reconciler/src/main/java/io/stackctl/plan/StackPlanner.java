@@ -1,5 +1,6 @@
 package io.stackctl.plan;
 
+import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.SpecKey;
@@ -10,6 +11,7 @@ import io.stackctl.release.ReleaseOperation;
 import io.stackctl.release.Transition;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.StackSpec;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -89,7 +91,7 @@ public final class StackPlanner {
                     Drifts.of(draft),
                     new PlacementPreview(List.of(), List.of(), placement.volumes()),
                     lastingWarnings(draft, after, placement),
-                    List.of());
+                    restarts(draft));
         }
         var preDeploys = new PreDeploys(draft);
         var changes = preDeploys.changes(stack(draft, revision(draft, from + 1, preDeploys.rest())));
@@ -112,7 +114,8 @@ public final class StackPlanner {
      * them.
      */
     private static boolean changesNothing(PlanDraft draft, boolean recordsDrift) {
-        if (draft.stack().isEmpty() || !draft.steps.stream().allMatch(PlanStep.Keep.class::isInstance)) {
+        if (draft.stack().isEmpty()
+                || !draft.steps.stream().allMatch(step -> step instanceof PlanStep.Keep || step.onlyRestarts())) {
             return false;
         }
         return draft.revision()
@@ -132,6 +135,24 @@ public final class StackPlanner {
                                                             planned.spec())));
                 })
                 .orElse(true);
+    }
+
+    /** Starting ended tasks creates no revision, so that repeated deploys do not push the last real change out of the history. */
+    private static List<Change> restarts(PlanDraft draft) {
+        if (draft.steps.stream().noneMatch(PlanStep::onlyRestarts)) {
+            return List.of();
+        }
+        var changes = new ArrayList<Change>();
+        draft.changes.stream().filter(Change.PutService.class::isInstance).forEach(changes::add);
+        draft.revision()
+                .filter(current -> !current.deadline().equals(deadline(draft)))
+                .ifPresent(current -> changes.add(new Change.PutStack(
+                        Revisions.replaced(draft.stack().orElseThrow(), current.withDeadline(deadline(draft))))));
+        return changes;
+    }
+
+    private static Optional<Instant> deadline(PlanDraft draft) {
+        return draft.options().timeout().map(draft.context().now()::plus);
     }
 
     private static boolean inFile(PlanDraft draft, PlannedService planned) {
@@ -172,18 +193,19 @@ public final class StackPlanner {
     private static StackRevision revision(PlanDraft draft, long number, Optional<StackRevision.Rest> rest) {
         var context = draft.context();
         return new StackRevision(
-                number,
-                context.now(),
-                context.author(),
-                context.message(),
-                context.gitRevision(),
-                Optional.empty(),
-                draft.services,
-                draft.networks,
-                draft.secrets,
-                draft.configs,
-                StackRevision.Result.ROLLING,
-                draft.options().onFailure(),
-                rest);
+                        number,
+                        context.now(),
+                        context.author(),
+                        context.message(),
+                        context.gitRevision(),
+                        Optional.empty(),
+                        draft.services,
+                        draft.networks,
+                        draft.secrets,
+                        draft.configs,
+                        StackRevision.Result.ROLLING,
+                        draft.options().onFailure(),
+                        rest)
+                .withDeadline(deadline(draft));
     }
 }

@@ -111,7 +111,10 @@ public final class WaitingRevision {
 
     private void startOrResume(Service live) {
         var spec = state.spec(live);
-        if (staysStopped(live) || !(move.starts(live) || move.resumes(live, spec))) {
+        boolean ended = EndedSlots.count(state, live, spec, release.revision().at()) > 0;
+        if (ended && !move.resumes(live, spec)) {
+            planner.draft.put(PlannedService.changed(state, live, move.restarted(live, spec), spec));
+        } else if (staysStopped(live) || !(move.starts(live) || move.resumes(live, spec))) {
             planner.draft.keep(live, PlanStep.Keep.Reason.UNCHANGED);
         } else {
             planner.draft.put(PlannedService.changed(

@@ -40,7 +40,7 @@ final class RolloutOutcome {
             if (release.isPresent()) {
                 return ReleaseTransitions.failed(draft, release.get(), service, why);
             }
-            if (service.previous().isPresent()) {
+            if (service.previous().isPresent() && !ProjectRollout.onlyRestarts(draft, service)) {
                 var against = ServicePlans.againstRollback(draft.state(), service, draft.now());
                 return against.isEmpty()
                         ? List.of(new Change.PutService(
@@ -49,6 +49,21 @@ final class RolloutOutcome {
             }
         }
         return paused(draft, service, rolling, slots, "update paused" + cause);
+    }
+
+    /** Returns the changes after a dependency of a project's service failed. The service's old tasks keep running. */
+    static List<Change> dependencyFailed(
+            Draft draft,
+            Service service,
+            Progress.Rolling rolling,
+            Rollout policy,
+            SlotRolloutStates slots,
+            StartOrder.Unmet unmet) {
+        var why = "held back by " + unmet.words();
+        return RolloutMonitor.undoable(draft, service)
+                .filter(_ -> policy.onFailure() == Rollout.OnFailure.ROLLBACK)
+                .map(release -> ReleaseTransitions.failed(draft, release, service, why))
+                .orElseGet(() -> paused(draft, service, rolling, slots, why));
     }
 
     /** The status message of a failed update whose rollback the planner refuses. */

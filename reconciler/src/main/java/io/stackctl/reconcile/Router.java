@@ -48,7 +48,7 @@ final class Router implements Stage {
 
     private static void admit(Draft draft, Service service, Task task, Serving.Pending pending) {
         boolean asked = task.desired() == Desired.RUNNING || task.desired() == Desired.COMPLETE;
-        if (!asked || task.phase() != Phase.RUNNING || task.status().halted() || draft.lost(task.node())) {
+        if (!asked || task.phase() != Phase.RUNNING || unfit(task) || draft.lost(task.node())) {
             if (pending.entering()) {
                 draft.put(task.serving(Serving.PENDING));
             }
@@ -73,17 +73,21 @@ final class Router implements Stage {
     }
 
     /**
-     * A task whose process has exited gets no traffic. Neither does a task on a lost node, unless no other task serves:
+     * A task whose process has exited or is unhealthy gets no traffic. Neither does a task on a lost node, unless no other task serves:
      * then there is no harm in trying it.
      */
     private static void suspend(Draft draft, Service service, Task task) {
         if (!task.alive()) {
             draft.put(task.serving(Serving.OUT));
-        } else if (task.status().halted()) {
+        } else if (unfit(task)) {
             draft.put(task.serving(Serving.PENDING));
         } else if (!draft.steady() && draft.lost(task.node()) && othersServe(draft, service)) {
             draft.put(task.serving(Serving.PENDING));
         }
+    }
+
+    private static boolean unfit(Task task) {
+        return task.status().halted() || task.status().unhealthy();
     }
 
     private static boolean othersServe(Draft draft, Service service) {

@@ -9,6 +9,8 @@ import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
 import io.stackctl.schedule.Place;
+import io.stackctl.spec.Defaults;
+import io.stackctl.spec.ProjectLifecycle;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,7 +78,9 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
             return new SlotRolloutState(place, SlotRolloutState.Stage.LEFT_OUT, Optional.empty());
         }
         boolean overdue = !serves && overdue(draft, service, rolling, task);
-        boolean failed = made && (task.attempts().early() > 0 || overdue);
+        // A one-shot service may need several attempts, as its restart policy allows.
+        boolean oneShot = ProjectLifecycle.isOneShot(draft.spec(service));
+        boolean failed = made && ((task.attempts().early() > 0 && !oneShot) || overdue);
         var failure =
                 failed ? tried(draft, service, rolling, place).or(() -> Optional.of(task)) : Optional.<Task>empty();
         if (Jobs.succeeded(task)) {
@@ -95,7 +99,7 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
                     place, over ? SlotRolloutState.Stage.DONE : SlotRolloutState.Stage.IN_WORK, failure);
         }
         boolean job = draft.spec(service).mode().job();
-        if (serves && !mixed && !job) {
+        if (serves && !mixed && !job && !oneShot) {
             return new SlotRolloutState(
                     place, made ? afterService(draft, service, rolling, task) : SlotRolloutState.Stage.DONE, failure);
         }
@@ -130,7 +134,10 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
     /** Classifies a slot whose task from this rollout ended without a replacement. */
     private static SlotRolloutState ended(
             Draft draft, Service service, Progress.Rolling rolling, Place place, Task task) {
-        boolean early = task.attempts().early() > 0 || RolloutMonitor.endedEarly(draft, service, rolling, task);
+        // A one-shot service is monitored until it ends.
+        boolean early = ProjectLifecycle.isOneShot(draft.spec(service))
+                ? task.phase().failure() && RolloutMonitor.made(draft, service, rolling, task)
+                : task.attempts().early() > 0 || RolloutMonitor.endedEarly(draft, service, rolling, task);
         boolean well = task.phase() == Phase.COMPLETE && !early;
         return new SlotRolloutState(
                 place,
@@ -185,8 +192,14 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
         var time = draft.spec(service).pace().progressDeadline();
         boolean nextTooLate = task.attempts().consecutive() > 0
                 && !task.notBefore().isBefore(task.createdAt().plus(time));
+        var limit = from.plus(loops ? time.dividedBy(2) : time);
+        // In a project, the deploy's timeout takes the place of the default deadline.
+        var timeout = ProjectRollout.deadline(draft, service, rolling);
+        if (timeout.isPresent() && !loops && time.equals(Defaults.PROGRESS_DEADLINE)) {
+            limit = task.status().unhealthy() ? timeout.get() : later(limit, timeout.get());
+        }
         return !(task.serving() instanceof Serving.In)
-                && (nextTooLate || passed(draft, service, from.plus(loops ? time.dividedBy(2) : time)))
+                && (nextTooLate || passed(draft, service, limit))
                 && !new StartOrder(draft).waitsWithHope(service, task);
     }
 

@@ -8,10 +8,12 @@ import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Stack;
+import io.stackctl.cluster.StackId;
 import io.stackctl.cluster.Task;
 import io.stackctl.plan.PreDeployDependencies;
 import io.stackctl.release.Release;
 import io.stackctl.schedule.Place;
+import io.stackctl.spec.ProjectLifecycle;
 import io.stackctl.spec.ServiceSpec.Dependencies.Condition;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +23,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /*
- * Only a service's first start waits. Once one of its tasks has been allowed to run, restarts, updates and scaling
+ * Outside a project's rollouts, only a service's first start waits. Once one of its tasks has been allowed to run, restarts, updates and scaling
  * ignore the order. This needs no extra state, because the tasks show it. The wait cannot deadlock: it ignores
  * dependencies that are missing, are being removed, have zero replicas, or themselves wait for the waiting service. If
  * a dependency never comes up, its own rollout ends with a reason, and then so does the rollout of the waiting service.
@@ -33,6 +35,7 @@ import java.util.TreeSet;
 final class StartOrder {
     private final Draft draft;
     private final SortedMap<ServiceId, Optional<Unmet>> answers = new TreeMap<>();
+    private final SortedMap<StackId, ProjectOrder> projects = new TreeMap<>();
     private Optional<SortedMap<String, Service>> byName = Optional.empty();
 
     /** Results are cached, so later changes to the draft's dependencies are seen only by a new instance. */
@@ -53,6 +56,24 @@ final class StartOrder {
         }
     }
 
+    /** The order of the service's project, if the service has dependencies and a rollout that must keep it. */
+    Optional<ProjectOrder> project(Service service) {
+        boolean unfinished =
+                service.progress() instanceof Progress.Rolling || service.progress() instanceof Progress.Paused;
+        if (!unfinished || draft.spec(service).dependencies().isEmpty()) {
+            return Optional.empty();
+        }
+        return ProjectRollout.release(draft, service)
+                .map(release -> projects.computeIfAbsent(release.stack().id(), _ -> new ProjectOrder(draft, release)));
+    }
+
+    /** The dependency that the task waits for, or empty if there is none. */
+    Optional<Unmet> holding(Service service, Place place, Task task) {
+        return project(service).isEmpty() || ProjectRollout.awaitsStart(draft, service, place, task)
+                ? holding(service)
+                : Optional.empty();
+    }
+
     /** The dependency that the service waits for, or empty if there is none. */
     Optional<Unmet> holding(Service service) {
         if (draft.spec(service).dependencies().isEmpty()) {
@@ -60,7 +81,10 @@ final class StartOrder {
         }
         var known = answers.get(service.id());
         if (known == null) {
-            known = unmet(service).filter(_ -> !started(service));
+            var project = project(service);
+            known = project.isPresent()
+                    ? project.get().unmet(service)
+                    : unmet(service).filter(_ -> !started(service));
             answers.put(service.id(), known);
         }
         return known;
@@ -75,10 +99,11 @@ final class StartOrder {
                 || draft.spec(service).dependencies().isEmpty()) {
             return false;
         }
-        var unmet = holding(service);
+        var unmet = holding(service, draft.roster(service).place(task.slot()).orElseThrow(), task);
+        // The updater decides when the wait of a project's service has failed.
         return unmet.isEmpty()
                 ? held(task) && !Writers.waits(task)
-                : unmet.get().service().progress() instanceof Progress.Rolling;
+                : project(service).isPresent() || unmet.get().service().progress() instanceof Progress.Rolling;
     }
 
     /** Whether a scheduled task has a waiting reason. */
@@ -153,6 +178,9 @@ final class StartOrder {
         if (draft.spec(service).schedule().isPresent()) {
             return true; // A scheduled service runs on its own schedule.
         }
+        if (ProjectLifecycle.applies(draft.spec(service))) {
+            return ProjectOrder.met(draft, service, condition);
+        }
         var places =
                 draft.roster(service).places().stream().filter(Place::inUse).toList();
         if (places.isEmpty()) {
@@ -185,7 +213,7 @@ final class StartOrder {
     }
 
     /** Whether the task's process has started. A task with a health check does not have to be healthy. */
-    private static boolean ran(Task task) {
+    static boolean ran(Task task) {
         return task.phase() == Phase.STARTING || task.status().runningSince().isPresent() || ended(task);
     }
 

@@ -20,7 +20,9 @@ final class Starter implements Stage {
                 continue;
             }
             for (var place : draft.roster(service).places()) {
-                Handover.run(draft, service, place);
+                if (!keepsOldTask(order, service, place)) {
+                    Handover.run(draft, service, place);
+                }
             }
             for (var place : draft.roster(service).places()) {
                 for (var task : place.tasks()) {
@@ -36,6 +38,15 @@ final class Starter implements Stage {
         }
     }
 
+    /** In a project, the old task serves for as long as its replacement waits for a dependency. */
+    private static boolean keepsOldTask(StartOrder order, Service service, Place place) {
+        var staying = place.staying();
+        return staying.size() > 1
+                && staying.getFirst().desired() != Desired.READY
+                && order.project(service).isPresent()
+                && order.holding(service, place, staying.getLast()).isPresent();
+    }
+
     private static void start(Draft draft, StartOrder order, Writers writers, Service service, Place place, Task task) {
         var leased = Leases.holding(draft, service, place, task);
         if (draft.now().isBefore(task.notBefore())) {
@@ -45,7 +56,9 @@ final class Starter implements Stage {
         } else if (leased.isPresent()) {
             return; // Its agent will report when it ends.
         } else if (task.after().isPresent() ? free(draft, place, task) : placedOrAlone(place, task)) {
-            var obstacle = order.holding(service).map(StartOrder.Unmet::words).or(() -> writers.obstacle(task));
+            var obstacle = order.holding(service, place, task)
+                    .map(StartOrder.Unmet::words)
+                    .or(() -> writers.obstacle(task));
             if (obstacle.isPresent()) {
                 hold(draft, service, task, obstacle.get());
             } else if (ReachabilityGate.known(draft, service, task)) {

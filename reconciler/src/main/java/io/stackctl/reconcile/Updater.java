@@ -4,10 +4,12 @@ import io.stackctl.cluster.Change;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.schedule.Place;
+import io.stackctl.spec.ProjectLifecycle;
 import io.stackctl.spec.Rollout;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Performs rolling updates: moves a service's slots to its spec a few at a time, monitors the new tasks, and pauses or
@@ -16,6 +18,7 @@ import java.util.List;
 final class Updater implements Stage {
     @Override
     public void run(Draft draft) {
+        var order = new StartOrder(draft);
         for (var service : draft.services()) {
             if (service.removing()) {
                 continue;
@@ -26,14 +29,18 @@ final class Updater implements Stage {
                 continue;
             }
             switch (service.progress()) {
-                case Progress.Rolling rolling -> roll(draft, service, rolling);
+                case Progress.Rolling rolling -> roll(draft, order, service, rolling);
                 case Progress.Settled _, Progress.RolledBack _ -> catchUp(draft, service);
                 case Progress.Paused _ -> {}
             }
         }
     }
 
-    private static void roll(Draft draft, Service service, Progress.Rolling rolling) {
+    private static void roll(Draft draft, StartOrder order, Service service, Progress.Rolling rolling) {
+        boolean project = ProjectLifecycle.applies(draft.spec(service));
+        if (project && ProjectRollout.restartEnded(draft, service)) {
+            return;
+        }
         var policy = RolloutMonitor.policy(draft, service, rolling);
         var slots = SlotRolloutStates.of(draft, service, rolling);
         if (tooManyFailed(draft, service, rolling, policy, slots) && policy.onFailure() != Rollout.OnFailure.CONTINUE) {
@@ -45,6 +52,17 @@ final class Updater implements Stage {
                 ? Integer.MAX_VALUE
                 : policy.parallelism() - slots.count(SlotRolloutState.Stage.IN_WORK);
         int allowed = Canary.room(draft, service);
+        if (project && allowed > 0 && replaceIdle(draft, service, policy, slots, allowed)) {
+            return;
+        }
+        var unmet = awaited(draft, order, service, slots, allowed);
+        if (unmet.isPresent()) {
+            draft.keepAwake(service);
+            if (order.project(service).orElseThrow().hopeless(service, rolling, unmet.get())) {
+                draft.put(RolloutOutcome.dependencyFailed(draft, service, rolling, policy, slots, unmet.get()));
+            }
+            return;
+        }
         replace(
                 draft,
                 service,
@@ -56,6 +74,30 @@ final class Updater implements Stage {
             RolloutOutcome.whenDone(draft, service, rolling, slots)
                     .ifPresent(progress -> draft.put(ended(draft, service, rolling, policy, slots, progress)));
         }
+    }
+
+    /** In a project, the outdated slots in which nothing runs are replaced together. Returns whether there was one. */
+    private static boolean replaceIdle(
+            Draft draft, Service service, Rollout policy, SlotRolloutStates slots, int allowed) {
+        var idle = slots.at(SlotRolloutState.Stage.OUTDATED).stream()
+                .filter(place -> ProjectRollout.idle(draft, service, place))
+                .toList();
+        replace(draft, service, draft.spec(service).order(policy), idle, allowed);
+        return !idle.isEmpty();
+    }
+
+    /** The dependency that keeps a project's rollout from replacing or starting a task. */
+    private static Optional<StartOrder.Unmet> awaited(
+            Draft draft, StartOrder order, Service service, SlotRolloutStates slots, int allowed) {
+        if (order.project(service).isEmpty()) {
+            return Optional.empty();
+        }
+        boolean starts = (allowed > 0 && slots.count(SlotRolloutState.Stage.OUTDATED) > 0)
+                || slots.all().stream()
+                        .map(SlotRolloutState::place)
+                        .anyMatch(place -> place.staying().stream()
+                                .anyMatch(task -> ProjectRollout.awaitsStart(draft, service, place, task)));
+        return starts ? order.holding(service) : Optional.empty();
     }
 
     /** Tasks that a resumed or promoted rollout inherited do not count as its failures, but if they never come up, the release has failed. */

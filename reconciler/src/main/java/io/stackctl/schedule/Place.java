@@ -4,6 +4,7 @@ import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -82,5 +83,12 @@ public record Place(Slot slot, List<Task> tasks) {
     /** Whether the slot counts toward the service. Other slots only hold tasks that are being removed. */
     public boolean inUse() {
         return hasStaying() || givenUp().isPresent();
+    }
+
+    /** Whether the slot counts toward the service, but has had no live task since that time and gets none by itself. */
+    public boolean endedBy(Instant when) {
+        return inUse()
+                && staying().stream().noneMatch(Task::alive)
+                && !newest().status().at().isAfter(when);
     }
 }

@@ -171,6 +171,10 @@ public record ServiceSpec(
         return copy(copy -> copy.labels = others);
     }
 
+    ServiceSpec withRestart(Restart other) {
+        return copy(copy -> copy.restart = other);
+    }
+
     public ServiceSpec withContainer(ContainerSpec other) {
         return copy(copy -> copy.container = other);
     }

@@ -9,6 +9,7 @@ import io.stackctl.cluster.StoredConfig;
 import io.stackctl.cluster.StoredSecret;
 import io.stackctl.cluster.Task;
 import io.stackctl.spec.FileReference;
+import io.stackctl.spec.ProjectLifecycle;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,7 +23,13 @@ final class Assignments {
     private Assignments() {}
 
     static TaskAssignment of(ClusterState state, Task task) {
-        var spec = state.spec(task.spec());
+        var own = state.spec(task.spec());
+        var spec = state.services()
+                .get(task.service())
+                .filter(service -> !service.version().equals(task.version()))
+                .flatMap(service -> state.specs().get(service.spec()))
+                .map(current -> ProjectLifecycle.updated(own, current))
+                .orElse(own);
         var files = new ArrayList<AssignedFile>();
         for (var reference : spec.container().secrets()) {
             secret(state, reference, task)

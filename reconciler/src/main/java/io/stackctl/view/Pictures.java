@@ -13,6 +13,7 @@ import io.stackctl.cluster.Table;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskKey;
 import io.stackctl.spec.Ipv4Address;
+import io.stackctl.spec.ProjectLifecycle;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -119,7 +120,12 @@ public record Pictures(
                         after.tasks().of(key.service()).forEach(task -> tasks.add(task.key()));
                     }
                 }
-                case Change.PutService(var service) -> services.add(service.id());
+                case Change.PutService(var service) -> {
+                    services.add(service.id());
+                    if (changesProjectSpec(after, service.id())) {
+                        after.tasks().of(service.id()).forEach(task -> tasks.add(task.key()));
+                    }
+                }
                 case Change.RemoveService(var id) -> services.add(id);
                 case Change.PutNetwork(var network) -> networks.add(network.id());
                 case Change.RemoveNetwork(var id) -> networks.add(id);
@@ -181,6 +187,26 @@ public record Pictures(
                         withBridges(endpoints(guard, attached, after, tasks), after, bridged),
                         moved.isEmpty() ? common.nodes() : TransitNodes.of(after),
                         addresses(guard, after, services));
+    }
+
+    /** The assignments of a project's tasks include settings of their service's current spec. */
+    private boolean changesProjectSpec(ClusterState after, ServiceId id) {
+        var was = state.services().get(id).map(Service::spec);
+        var is = after.services().get(id).map(Service::spec);
+        return !was.equals(is)
+                && (is.flatMap(after.specs()::get)
+                                .filter(ProjectLifecycle::applies)
+                                .isPresent()
+                        || was.flatMap(state.specs()::get)
+                                .filter(ProjectLifecycle::applies)
+                                .isPresent()
+                        || after.tasks()
+                                .of(id)
+                                .values()
+                                .anyMatch(task -> after.specs()
+                                        .get(task.spec())
+                                        .filter(ProjectLifecycle::applies)
+                                        .isPresent()));
     }
 
     /** Tasks that have ended stay assigned, and may outlive their secrets and configs. */

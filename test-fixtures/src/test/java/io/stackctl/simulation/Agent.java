@@ -5,8 +5,10 @@ import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Revision;
+import io.stackctl.cluster.Status;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskKey;
+import io.stackctl.spec.ProjectLifecycle;
 import io.stackctl.spec.ServiceSpec;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -155,6 +157,12 @@ final class Agent {
         }
         become(key, container, Phase.STARTING);
         if (Images.hangs(image(key))) {
+            if (spec(key).filter(ProjectLifecycle::applies).isPresent()) {
+                world.after(
+                        Duration.ofSeconds(4),
+                        () -> send(
+                                () -> world.leader.report(node, key, Phase.STARTING, Optional.of(Status.UNHEALTHY))));
+            }
             return;
         }
         world.after(world.between(200, 2_500), () -> {
@@ -174,7 +182,10 @@ final class Agent {
         if (Images.crashes(image(key)) || world.chance(world.weather.failures())) {
             world.after(world.between(500, 20_000), () -> fail(key, container));
         } else if (Images.ends(image(key))
-                || spec(key).filter(spec -> spec.mode().job()).isPresent()) {
+                || spec(key)
+                        .filter(spec ->
+                                spec.mode().job() || spec.container().labels().containsKey(ServiceFile.EXITS))
+                        .isPresent()) {
             world.after(world.between(500, 5_000), () -> {
                 if (container.phase == Phase.RUNNING && !container.stopping && !engine.hides(container)) {
                     if (!Images.good(image(key))) {

@@ -19,11 +19,13 @@ import io.stackctl.wire.SpecCodec;
 import io.stackctl.wire.StackCodec;
 import io.stackctl.wire.proto.CreateServiceRequest;
 import io.stackctl.wire.proto.DeployRequest;
+import io.stackctl.wire.proto.DurationMessage;
 import io.stackctl.wire.proto.NamedContentMessage;
 import io.stackctl.wire.proto.PairMessage;
 import io.stackctl.wire.proto.ResolveImageMessage;
 import io.stackctl.wire.proto.ServiceConductMessage;
 import io.stackctl.wire.proto.UpdateServiceRequest;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -32,6 +34,7 @@ import java.util.TreeMap;
 /** Runs a manager's real request handlers, from the client's message on, against the simulated cluster. */
 final class Handlers {
     static final String CREDENTIALS = "c2VjcmV0";
+    static final Duration PROJECT_TIMEOUT = Duration.ofSeconds(45);
 
     private static final List<PairMessage> REGISTRY_AUTH = List.of(Pairs.message(ServiceFile.REGISTRY, CREDENTIALS));
 
@@ -96,6 +99,9 @@ final class Handlers {
                 .addSecretContents(NamedContentMessage.newBuilder()
                         .setName(file.secret())
                         .setContent(ByteString.copyFromUtf8("password " + file.password())));
+        if (file.hasLifecycle()) {
+            message.setTimeout(DurationMessage.newBuilder().setSeconds(PROJECT_TIMEOUT.toSeconds()));
+        }
         file.uploads()
                 .forEach((name, archive) -> message.addConfigContents(
                         NamedContentMessage.newBuilder().setName(name).setContent(ByteString.copyFrom(archive))));

@@ -41,6 +41,7 @@ final class Operator {
     private final VolumeCommands volumes;
     final DataLedger ledger;
     private final OneWriter writers = new OneWriter();
+    private final ProjectOrderKept order = new ProjectOrderKept();
     private final Map<String, StackModel> models = new TreeMap<>();
     private int runs;
 
@@ -51,7 +52,7 @@ final class Operator {
         docker = new DockerCalls(world, handlers);
         volumes = new VolumeCommands(world);
         ledger = new DataLedger(volumes.model);
-        world.invariants.addAll(List.of(ledger, writers));
+        world.invariants.addAll(List.of(ledger, writers, order));
         for (var stack : OperatorScript.STACKS) {
             var model = new StackModel(world, stack);
             models.put(stack, model);
@@ -78,6 +79,7 @@ final class Operator {
                 done(() -> {
                     model(file.stack()).dockerDeploy();
                     ledger.deployedWithDocker(file);
+                    order.deployedWithDocker(file.stack());
                     volumes.model.unsurveyed();
                     if (prune) {
                         writers.deployed(world.leader.asked(), file, true);
@@ -159,6 +161,7 @@ final class Operator {
         deployed.ifPresent(reply -> {
             ledger.deployed(deploy.file(), reply.plan().orElseThrow());
             writers.deployed(before, deploy.file(), deploy.prune());
+            order.deployed(deploy.file().stack(), world.now);
         });
         deployed.ifPresentOrElse(
                 reply -> model.deployed(deploy, reply.plan().orElseThrow()), () -> model.refused(handlers.refusal()));

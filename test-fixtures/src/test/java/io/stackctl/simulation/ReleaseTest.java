@@ -75,6 +75,23 @@ class ReleaseTest {
         assertThat(steps.services()).containsExactly("a_api good:1 x2", "a_mail good:6 x2", "a_web good:3 x3");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aCanaryOfAStoppedStackIsHeld(boolean afterCanary) {
+        steps.deploy("web good:1");
+        if (afterCanary) {
+            steps.canary("web good:2");
+        }
+        steps.accepted(new OperatorCommand.Operate(Operation.STOP, "a", ""));
+        steps.scenario.comesToRest();
+
+        assertThat(steps.canary("web good:2")).isInstanceOf(Verdict.Canary.class);
+
+        assertThat(steps.world.tasks())
+                .extracting(task -> task.version().value())
+                .containsExactlyInAnyOrder(1L, 2L);
+    }
+
     @Test
     void aScaledCanaryIsWhatTheNextReleaseRollsBackTo() {
         steps.deploy("web good:1");

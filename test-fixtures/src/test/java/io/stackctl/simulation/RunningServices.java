@@ -1,11 +1,15 @@
 package io.stackctl.simulation;
 
 import io.stackctl.cluster.Service;
+import io.stackctl.cluster.Task;
+import io.stackctl.schedule.Place;
 import io.stackctl.spec.Mode;
+import io.stackctl.spec.ProjectLifecycle;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StoredReference;
 import io.stackctl.spec.archive.ArchiveConfigs;
 import io.stackctl.wire.ArchiveCodec;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -42,6 +46,23 @@ record RunningServices(World world, String stack) {
                         "exit code 0, but %s has a task of another version",
                         service.name());
             }
+        }
+    }
+
+    /** In a project, each slot has run since the deploy, and a one-shot service has completed. */
+    void endedTasksRanAgain(Service service, Instant deploy) {
+        var spec = world.state.spec(service);
+        if (!ProjectLifecycle.applies(spec) || service.stopped() || spec.mode().onEachNode()) {
+            return;
+        }
+        for (var place : Place.all(world.state.tasks().of(service.id()))) {
+            Violation.unless(
+                    !place.endedBy(deploy.minusMillis(1)), "exit code 0, but %s did not start again", service.name());
+            Violation.unless(
+                    !ProjectLifecycle.isOneShot(spec)
+                            || place.staying().stream().noneMatch(Task::alive),
+                    "exit code 0, but %s has not completed",
+                    service.name());
         }
     }
 

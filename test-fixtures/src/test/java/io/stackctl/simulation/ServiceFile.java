@@ -6,6 +6,7 @@ import io.stackctl.spec.Colocation;
 import io.stackctl.spec.Constraint;
 import io.stackctl.spec.ContainerSpec;
 import io.stackctl.spec.DataDirectory;
+import io.stackctl.spec.Defaults;
 import io.stackctl.spec.FileReference;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Mode;
@@ -44,6 +45,9 @@ final class ServiceFile {
     /** The directory of a volume on which a nested volume is mounted. */
     static final String NESTED = "/sub";
 
+    /** The container label that makes a simulated process exit by itself. */
+    static final String EXITS = "exits";
+
     enum Kind {
         REPLICATED,
         GLOBAL,
@@ -62,6 +66,14 @@ final class ServiceFile {
     String preDeploy = "";
 
     String dependsOn = "";
+    Condition condition = Condition.STARTED;
+    /** Whether its stack is started and restarted as in Compose. */
+    boolean lifecycle;
+    /** Whether its process exits by itself, and is not restarted. */
+    boolean oneShot;
+
+    boolean noRestart;
+    boolean defaultDeadline;
     boolean ownSecret;
     boolean externals;
     boolean reserves;
@@ -105,6 +117,11 @@ final class ServiceFile {
         copy.port = port;
         copy.preDeploy = preDeploy;
         copy.dependsOn = dependsOn;
+        copy.condition = condition;
+        copy.lifecycle = lifecycle;
+        copy.oneShot = oneShot;
+        copy.noRestart = noRestart;
+        copy.defaultDeadline = defaultDeadline;
         copy.ownSecret = ownSecret;
         copy.externals = externals;
         copy.reserves = reserves;
@@ -127,10 +144,14 @@ final class ServiceFile {
                 .ofStack(stack)
                 .image(image)
                 .mode(mode())
-                .restart(new Restart(Restart.Condition.ANY, Duration.ofSeconds(2), 1, Duration.ZERO))
+                .restart(new Restart(
+                        oneShot || noRestart ? Restart.Condition.NONE : Restart.Condition.ANY,
+                        Duration.ofSeconds(2),
+                        1,
+                        Duration.ZERO))
                 .update(rollout(rollsBack ? Rollout.OnFailure.ROLLBACK : Rollout.OnFailure.PAUSE))
                 .rollback(rollout(Rollout.OnFailure.PAUSE))
-                .pace(Duration.ZERO, Duration.ofSeconds(30))
+                .pace(Duration.ZERO, defaultDeadline ? Defaults.PROGRESS_DEADLINE : Duration.ofSeconds(30))
                 .on(stack + "_default");
         if (externals) {
             builder.on(EXTERNAL_NETWORK).config(file(EXTERNAL_CONFIG));
@@ -142,7 +163,7 @@ final class ServiceFile {
             builder.reserving(OperatorScenario.NODE_MEMORY * 6 / 10);
         }
         if (!dependsOn.isEmpty()) {
-            builder.after(dependsOn, Condition.STARTED);
+            builder.after(dependsOn, condition);
         }
         if (!node.isEmpty()) {
             builder.constraint(new Constraint("node.hostname", Constraint.Operator.EQUAL, node));
@@ -197,6 +218,9 @@ final class ServiceFile {
     private ContainerSpec mounting(ContainerSpec container, String stack) {
         var mounts = new ArrayList<MountSpec>();
         var containerLabels = new TreeMap<>(container.labels());
+        if (oneShot) {
+            containerLabels.put(EXITS, "true");
+        }
         if (!joins.isEmpty()) {
             containerLabels.put(SharedNamespaces.Kind.PID.label(), joins);
         }
@@ -286,7 +310,9 @@ final class ServiceFile {
                 + " x" + replicas
                 + (port == 0 ? "" : " port=" + port)
                 + (preDeploy.isEmpty() ? "" : " pre-deploy=" + preDeploy)
-                + (dependsOn.isEmpty() ? "" : " depends_on=" + dependsOn)
+                + (dependsOn.isEmpty() ? "" : " depends_on=" + dependsOn + " condition=" + condition)
+                + (lifecycle ? " lifecycle" : "") + (oneShot ? " one-shot" : "") + (noRestart ? " no-restart" : "")
+                + (defaultDeadline ? " default-deadline" : "")
                 + (ownSecret ? " secret" : "")
                 + (externals ? " externals" : "")
                 + (reserves ? " reserves" : "")

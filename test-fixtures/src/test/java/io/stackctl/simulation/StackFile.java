@@ -4,6 +4,7 @@ import io.stackctl.spec.ConfigSpec;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Namespace;
 import io.stackctl.spec.NetworkSpec;
+import io.stackctl.spec.ProjectLifecycle;
 import io.stackctl.spec.SecretSpec;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StackSpec;
@@ -27,7 +28,7 @@ record StackFile(String stack, SortedMap<String, ServiceFile> services, int pass
         var specs = new ArrayList<ServiceSpec>();
         services.forEach((name, service) -> specs.add(service.spec(stack, name)));
         boolean externals = services.values().stream().anyMatch(service -> service.externals);
-        return new StackSpec(
+        var spec = new StackSpec(
                 stack,
                 specs,
                 List.of(network()),
@@ -41,6 +42,11 @@ record StackFile(String stack, SortedMap<String, ServiceFile> services, int pass
                 externals ? List.of(ServiceFile.EXTERNAL_NETWORK) : List.of(),
                 externals ? List.of(ServiceFile.EXTERNAL_SECRET) : List.of(),
                 externals ? List.of(ServiceFile.EXTERNAL_CONFIG) : List.of());
+        return hasLifecycle() ? ProjectLifecycle.marked(spec) : spec;
+    }
+
+    boolean hasLifecycle() {
+        return services.values().stream().anyMatch(service -> service.lifecycle);
     }
 
     /** The archives of the services that bind a project file, by config name. */

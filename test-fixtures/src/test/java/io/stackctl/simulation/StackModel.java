@@ -16,6 +16,7 @@ import io.stackctl.plan.PlanStep;
 import io.stackctl.plan.ServiceOperations.Operation;
 import io.stackctl.plan.StackPlan;
 import io.stackctl.view.StackPhase;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -51,6 +52,7 @@ final class StackModel implements Invariant {
     private Optional<OperatorCommand.Deploy> canary = Optional.empty();
     private Optional<StackId> deployedStack = Optional.empty();
     private long converged;
+    private Instant deployedAt = Instant.EPOCH;
     private ClusterState seen = ClusterState.EMPTY;
     private boolean nearEnd;
     private boolean removedAny;
@@ -85,10 +87,11 @@ final class StackModel implements Invariant {
         }
         adoptLeftovers(plan);
         files.put(plan.to(), file);
+        deployedAt = world.now;
         migrations.expect(file, plan);
         canary = Optional.empty();
         await(
-                new Expectation(world.state.revision().next(), plan.to(), !plan.isEmpty(), plan.steps()),
+                new Expectation(world.state.revision().next(), plan.to(), plan.changesStack(), plan.steps()),
                 Optional.of(deploy));
     }
 
@@ -295,6 +298,10 @@ final class StackModel implements Invariant {
                     "exit code 0, but %s was not pruned",
                     service.name());
             running.tasksAreCurrent(service);
+            if (deploy.file().byFullName().containsKey(service.name())
+                    && !manual.everChanged.contains(service.name())) {
+                running.endedTasksRanAgain(service, deployedAt);
+            }
         }
         var result = StackPhase.find(world.state, stack, false)
                 .flatMap(Stack::current)

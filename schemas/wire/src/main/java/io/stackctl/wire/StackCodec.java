@@ -68,6 +68,7 @@ public final class StackCodec {
                 .setResult(RESULT.toMessage(revision.result()));
         revision.gitRevision().ifPresent(message::setGitRevision);
         revision.restores().ifPresent(message::setRestores);
+        revision.deadline().map(Scalars::toMessage).ifPresent(message::setDeadline);
         revision.onFailure().map(ON_FAILURE::toMessage).ifPresent(message::setOnFailure);
         revision.rest().map(StackCodec::toMessage).ifPresent(message::setRest);
         revision.services()
@@ -99,7 +100,8 @@ public final class StackCodec {
                 RESULT.fromMessage(message.getResult()),
                 onFailure(message.getOnFailure()),
                 Decoding.when(message.hasRest(), message.getRest(), StackCodec::rest),
-                message.getCaller());
+                message.getCaller(),
+                Decoding.when(message.hasDeadline(), message.getDeadline(), Scalars::fromMessage));
     }
 
     private static StackRestMessage toMessage(StackRevision.Rest rest) {

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.stackctl.cluster.Bytes;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Trust;
+import io.stackctl.spec.ProjectLifecycle;
 import io.stackctl.wire.Nanos;
 import io.stackctl.wire.Pairs;
 import io.stackctl.wire.SpecCodec;
@@ -12,6 +13,7 @@ import io.stackctl.wire.TrustCodec;
 import io.stackctl.wire.proto.CreateContentRequest;
 import io.stackctl.wire.proto.CreateServiceRequest;
 import io.stackctl.wire.proto.DeployRequest;
+import io.stackctl.wire.proto.DurationMessage;
 import io.stackctl.wire.proto.ExternalAuthorityMessage;
 import io.stackctl.wire.proto.InitClusterRequest;
 import io.stackctl.wire.proto.LogOptions;
@@ -26,6 +28,9 @@ import java.util.List;
 /** Converts requests to the protobuf messages that managers accept. */
 final class RequestMessages {
     private static final long ALL_LINES = -1;
+
+    /** The cluster gives up on an unhealthy task this much before the client's timeout, so that the client sees the failure. */
+    private static final long TIMEOUT_MARGIN_SECONDS = 2;
 
     private RequestMessages() {}
 
@@ -50,6 +55,13 @@ final class RequestMessages {
         deploy.secrets().forEach((name, content) -> request.addSecretContents(named(name, content)));
         deploy.configs().forEach((name, content) -> request.addConfigContents(named(name, content)));
         deploy.gitRevision().ifPresent(request::setGitRevision);
+        if (deploy.stack().services().stream().anyMatch(ProjectLifecycle::applies)) {
+            deploy.conduct()
+                    .timeout()
+                    .map(limit -> Math.max(1, limit.toSeconds() - TIMEOUT_MARGIN_SECONDS))
+                    .ifPresent(seconds ->
+                            request.setTimeout(DurationMessage.newBuilder().setSeconds(seconds)));
+        }
         request.setProjectFiles(!StoredArchives.of(deploy.stack()).isEmpty());
         return request.build();
     }

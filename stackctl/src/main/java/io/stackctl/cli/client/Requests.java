@@ -82,6 +82,7 @@ public final class Requests {
      * @param inheritsPorts whether the published ports are being released by their current owner, so that they need not
      *     be free yet
      * @param renewAnonymousVolumes whether services whose anonymous volumes are kept get new ones
+     * @param timeout how long the client waits for the deploy; empty if it does not wait, or waits indefinitely
      */
     public record DeploySettings(
             String plan,
@@ -89,18 +90,23 @@ public final class Requests {
             int keep,
             Optional<CanarySize> canary,
             boolean inheritsPorts,
-            boolean renewAnonymousVolumes) {
+            boolean renewAnonymousVolumes,
+            Optional<Duration> timeout) {
         public DeploySettings(
                 String plan,
                 Optional<StackRevision.OnFailure> onFailure,
                 int keep,
                 Optional<CanarySize> canary,
                 boolean inheritsPorts) {
-            this(plan, onFailure, keep, canary, inheritsPorts, false);
+            this(plan, onFailure, keep, canary, inheritsPorts, false, Optional.empty());
         }
 
         public DeploySettings renewingAnonymousVolumes(boolean renew) {
-            return new DeploySettings(plan, onFailure, keep, canary, inheritsPorts, renew);
+            return new DeploySettings(plan, onFailure, keep, canary, inheritsPorts, renew, timeout);
+        }
+
+        public DeploySettings waiting(Optional<Duration> limit) {
+            return new DeploySettings(plan, onFailure, keep, canary, inheritsPorts, renewAnonymousVolumes, limit);
         }
 
         public DeploySettings(

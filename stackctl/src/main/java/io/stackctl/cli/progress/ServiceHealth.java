@@ -147,7 +147,10 @@ public record ServiceHealth(Level level, String state, String reason, Optional<T
             if (task.phase().failure() || task.phase() == Phase.COMPLETE) {
                 return failure(task);
             }
-            return label(task) + " was not serving within x-progress-deadline"
+            return label(task)
+                    + (task.status().unhealthy()
+                            ? " did not become healthy in time"
+                            : " was not serving within x-progress-deadline")
                     + task.waiting()
                             .or(task.status()::error)
                             .map(why -> ": " + TaskDescriptions.oneLine(why))
@@ -160,7 +163,13 @@ public record ServiceHealth(Level level, String state, String reason, Optional<T
                 return unplaced(Level.WARNING).or(this::failedRun);
             }
             var level = replicas.running() == 0 ? Level.FAILED : Level.WARNING;
-            return unplaced(level).or(() -> failing(level));
+            return unplaced(level).or(() -> failing(level)).or(() -> unhealthy(level));
+        }
+
+        private Optional<ServiceHealth> unhealthy(Level level) {
+            return newest(task -> task.staying() && task.status().unhealthy())
+                    .map(task -> new ServiceHealth(
+                            level, "unhealthy", label(task) + ": " + TaskDescriptions.cause(task), Optional.of(task)));
         }
 
         private Optional<ServiceHealth> unplaced(Level level) {

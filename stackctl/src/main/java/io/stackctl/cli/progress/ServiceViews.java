@@ -12,6 +12,7 @@ import io.stackctl.plan.Effect;
 import io.stackctl.plan.FieldChange;
 import io.stackctl.plan.ObjectKind;
 import io.stackctl.plan.PlanStep;
+import io.stackctl.spec.ProjectLifecycle;
 import io.stackctl.view.StackPhase;
 import java.time.Duration;
 import java.time.Instant;
@@ -83,6 +84,10 @@ final class ServiceViews {
         if (waitsForPreDeploy()) {
             return line(Mark.WAITING, "waiting", "for x-pre-deploy");
         }
+        var dependency = awaitedDependency();
+        if (dependency.isPresent()) {
+            return line(Mark.WAITING, "waiting", "for " + dependency.get());
+        }
         return switch (service.service().progress()) {
             case Progress.Paused paused
             when paused.asked() ->
@@ -97,6 +102,23 @@ final class ServiceViews {
                         rolling.why().map(TaskDescriptions::oneLine).orElseGet(this::missing));
             case Progress.Rolling _, Progress.Settled _ -> done == wanted ? whole() : partly();
         };
+    }
+
+    /** A project's service keeps its old tasks, and has no new ones, while a dependency is being updated. */
+    private Optional<String> awaitedDependency() {
+        if (!ProjectLifecycle.applies(service.spec())
+                || !(service.service().progress() instanceof Progress.Rolling rolling)
+                || done == wanted
+                || service.tasks().stream().anyMatch(task -> task.born().compareTo(rolling.born()) >= 0)) {
+            return Optional.empty();
+        }
+        return service.spec()
+                .dependencies()
+                .flatMap(all -> status.services().stream()
+                        .filter(other -> other.service().progress() instanceof Progress.Rolling)
+                        .map(ServiceState::shortName)
+                        .filter(name -> all.on().containsKey(name))
+                        .findFirst());
     }
 
     /** A changed service stays as it was until the pre-deploy commands have finished. */

@@ -10,6 +10,7 @@ import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
 import io.stackctl.schedule.Place;
 import io.stackctl.schedule.Slots;
+import io.stackctl.spec.ProjectLifecycle;
 import io.stackctl.spec.Restart;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -74,8 +75,9 @@ record SlotView(Slot slot, Optional<Task> task, Optional<Task> failure, Stage st
             return new SlotView(place.slot(), Optional.of(last), Optional.empty(), ended(service, last));
         }
         var task = current.get();
-        boolean serves =
-                task.serving() instanceof Serving.In && !service.spec().mode().job();
+        boolean serves = task.serving() instanceof Serving.In
+                && !service.spec().mode().job()
+                && !ProjectLifecycle.isOneShot(service.spec());
         var failure = newestFirst.stream()
                 .filter(other -> !other.alive() && task.attempts().total() > 0)
                 .findFirst()

@@ -143,8 +143,9 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand {
         if (keep < 0) {
             throw CommandException.error("--keep must be a number of revisions, 1 or more");
         }
-        var conduct =
-                new Requests.DeploySettings(plan, Optional.ofNullable(onFailure), keep, Optional.ofNullable(canary));
+        var conduct = new Requests.DeploySettings(
+                        plan, Optional.ofNullable(onFailure), keep, Optional.ofNullable(canary))
+                .waiting(wait.limit().filter(_ -> !wait.detach));
         var libraries = ClassPreloading.load(context.host());
         var question = question(conduct);
         input.nowHonoured().forEach(context::tell);

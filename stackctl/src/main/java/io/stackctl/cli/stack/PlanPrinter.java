@@ -108,6 +108,8 @@ public final class PlanPrinter {
                                 + (usedBy.isEmpty() ? "" : "; used by " + String.join(", ", usedBy)));
                 files.forEach(file -> lines.add("    " + line(file)));
             }
+            case PlanStep.Change change
+            when change.onlyRestarts() -> object("=", change.subject(), "ended tasks start again");
             case PlanStep.Change(var subject, var fields, var effect) -> {
                 object("~", subject, effect(effect));
                 fields.forEach(this::field);
@@ -126,7 +128,9 @@ public final class PlanPrinter {
     }
 
     private void kept() {
-        plan.steps().stream().filter(PlanStep.Keep.class::isInstance).forEach(this::step);
+        plan.steps().stream()
+                .filter(step -> step instanceof PlanStep.Keep || step.onlyRestarts())
+                .forEach(this::step);
     }
 
     private void object(String mark, Subject subject, String effect) {

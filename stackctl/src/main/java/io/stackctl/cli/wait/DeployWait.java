@@ -17,6 +17,9 @@ import io.stackctl.cli.progress.ProgressPrinter;
 import io.stackctl.cli.progress.Verdict;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Task;
+import io.stackctl.plan.PlanStep;
+import io.stackctl.spec.ProjectLifecycle;
+import io.stackctl.view.StackPhase;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +38,8 @@ public final class DeployWait {
     private final ProgressPrinter printer;
     private final FailureLogs logs;
     private final Optional<Duration> limit;
-    private final Countdown countdown;
+    private Countdown countdown;
+    private boolean extended;
     private final TaskFailures failures = new TaskFailures();
     private Optional<StackStatus> last = Optional.empty();
 
@@ -68,6 +72,10 @@ public final class DeployWait {
 
     private ExitCode follow(StackFeed feed) throws ClusterException, InterruptedException {
         while (true) {
+            if (countdown.expired() && !extended && projectRollsBack()) {
+                extended = true;
+                countdown = new Countdown(limit);
+            }
             if (countdown.expired()) {
                 return firstState(feed).orElseGet(this::timedOut);
             }
@@ -81,6 +89,16 @@ public final class DeployWait {
                 return end.get();
             }
         }
+    }
+
+    /** A project's unhealthy task fails the release only at the timeout, so the rollback needs a period of its own. */
+    private boolean projectRollsBack() {
+        return last.filter(status -> status.phase() == StackPhase.ROLLING
+                        && status.stackRevision() == expected.stackRevision() + 1
+                        && status.whyBack().isPresent())
+                .filter(status ->
+                        status.services().stream().anyMatch(service -> ProjectLifecycle.applies(service.spec())))
+                .isPresent();
     }
 
     /**
@@ -162,7 +180,7 @@ public final class DeployWait {
 
     private ExitCode converged() {
         countRepeats("");
-        if (expected.changed()) {
+        if (expected.changed() || expected.steps().stream().anyMatch(PlanStep::onlyRestarts)) {
             say(awaited.converged(countdown.elapsed()));
         } else {
             say(Expectation.unchanged(expected.unchecked()));

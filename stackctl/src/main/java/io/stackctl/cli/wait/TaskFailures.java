@@ -39,6 +39,9 @@ final class TaskFailures {
     record Group(String service, Task first, int count) {
         /** Such as {@code 3 tasks failed: exit 1}. */
         String text() {
+            if (first.status().unhealthy()) {
+                return "a task is still " + TaskDescriptions.cause(first);
+            }
             // A task that stopped a rollout without having ended missed the progress deadline.
             if (!first.phase().failure() && first.phase() != Phase.COMPLETE) {
                 return "a task was not serving within x-progress-deadline"

@@ -69,10 +69,21 @@ public final class Statuses {
 
     /** The agent stopped the container because its health check failed. */
     static Status unhealthy(Status before, int exitCode, Optional<String> lastProbe, Instant at) {
-        var output = lastProbe.map(String::strip).filter(words -> !words.isEmpty());
-        var error = exit(exitCode) + ": dockerexec: unhealthy container"
-                + output.map(words -> ": " + shortened(words)).orElse("");
+        var error = exit(exitCode) + ": dockerexec: unhealthy container" + output(lastProbe);
         return failed(before, at, error, Optional.of(exitCode));
+    }
+
+    /** The error of a task that keeps running although its health check fails. */
+    static String failingCheck(Optional<String> lastProbe) {
+        return Status.UNHEALTHY + output(lastProbe);
+    }
+
+    private static String output(Optional<String> lastProbe) {
+        return lastProbe
+                .map(String::strip)
+                .filter(words -> !words.isEmpty())
+                .map(words -> ": " + shortened(words))
+                .orElse("");
     }
 
     /** The agent stopped the container because it lost its address on a network. */
@@ -114,7 +125,9 @@ public final class Statuses {
     /** The task is temporarily blocked. It keeps its phase and shows the reason. */
     static Status hindered(Status before, Instant at, String reason) {
         var words = Strings.atMost(reason, io.stackctl.cluster.Limits.MESSAGE_LENGTH);
-        return waiting(before, at, words, Optional.of(words), before.halted());
+        // The new error hides that the task is unhealthy, which must not bring its traffic back.
+        boolean unfit = before.halted() || (before.phase() == Phase.RUNNING && before.unhealthy());
+        return waiting(before, at, words, Optional.of(words), unfit);
     }
 
     /**

@@ -11,6 +11,7 @@ import io.stackctl.node.docker.ContainerState.Condition;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.docker.RuntimeFailure.Kind;
 import io.stackctl.node.limits.AgentLimits;
+import io.stackctl.spec.ProjectLifecycle;
 import io.stackctl.view.TaskAssignment;
 import java.time.Duration;
 import java.util.Optional;
@@ -323,6 +324,9 @@ public final class TaskRunner implements Runnable {
             case NONE -> listen(task, container);
             case HEALTHY -> {
                 runs(container);
+                if (tracker.status().unhealthy()) {
+                    tracker.complains(Optional.empty());
+                }
                 yield Next.SIGNAL;
             }
             case STARTING -> Next.SIGNAL;
@@ -331,6 +335,9 @@ public final class TaskRunner implements Runnable {
                 yield Next.SIGNAL;
             }
             case UNHEALTHY -> {
+                if (!ProjectLifecycle.stopsUnhealthy(task.spec(), tracker.phase() == Phase.RUNNING)) {
+                    yield keepUnhealthy(container);
+                }
                 int code = own.stop(task, container);
                 var status = Statuses.withContainer(tracker.status(), container);
                 tracker.is(Statuses.unhealthy(
@@ -338,6 +345,17 @@ public final class TaskRunner implements Runnable {
                 yield Next.SIGNAL;
             }
         };
+    }
+
+    /** Reports only the first output, because every report is a write to the cluster state. */
+    private Next keepUnhealthy(ContainerState container) {
+        if (tracker.isHindered()) {
+            return Next.AGAIN; // This step clears the engine failure, and with it any error that is set now.
+        }
+        if (!tracker.status().unhealthy()) {
+            tracker.complains(Optional.of(Statuses.failingCheck(container.lastProbe())));
+        }
+        return Next.SIGNAL;
     }
 
     private Next listen(TaskAssignment task, ContainerState container) {

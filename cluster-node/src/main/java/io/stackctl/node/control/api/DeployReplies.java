@@ -47,7 +47,7 @@ final class DeployReplies {
         var reply = DeployReply.newBuilder().setRevision(deployed.revision().value());
         deployed.plan().ifPresent(plan -> {
             reply.addAllWarnings(plan.warnings());
-            reply.setChanged(!plan.isEmpty()).setStackRevision(plan.to());
+            reply.setChanged(plan.changesStack()).setStackRevision(plan.to());
             plan.steps().forEach(step -> reply.addSteps(PlanCodec.toMessage(step)));
             plan.dataLoss().forEach(loss -> reply.addDataLoss(PlanCodec.toMessage(loss)));
         });

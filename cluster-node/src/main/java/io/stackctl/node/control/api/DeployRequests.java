@@ -26,6 +26,7 @@ import io.stackctl.wire.SpecCodec;
 import io.stackctl.wire.StackCodec;
 import io.stackctl.wire.proto.DeployRequest;
 import io.stackctl.wire.proto.NamedContentMessage;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -38,6 +39,9 @@ import java.util.TreeMap;
  * encrypted so that their plaintext goes no further.
  */
 final class DeployRequests {
+    /** Keeps the deadline within the range of an instant. */
+    private static final Duration LONGEST_TIMEOUT = Duration.ofDays(365);
+
     private final ContentVault vault;
     private final RequestLogins logins;
     private final TreeMap<Contents.Key, Bytes> contents = new TreeMap<>();
@@ -118,7 +122,14 @@ final class DeployRequests {
                 message.getCanary() == 0
                         ? Optional.empty()
                         : Optional.of(new CanarySize(message.getCanary(), message.getCanaryPercent())),
-                message.getRenewAnonymousVolumes());
+                message.getRenewAnonymousVolumes(),
+                timeout(message));
+    }
+
+    private static Optional<Duration> timeout(DeployRequest message) {
+        return Optional.of(message.getTimeout())
+                .filter(time -> time.getSeconds() > 0)
+                .map(time -> Duration.ofSeconds(Math.min(time.getSeconds(), LONGEST_TIMEOUT.toSeconds())));
     }
 
     private StackRequests.Deploy request(DeployRequest message, StackSpec stack) throws DecodeException {

@@ -19,13 +19,17 @@ import io.stackctl.spec.Immutable;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.Naming;
 import io.stackctl.spec.PortSpec;
+import io.stackctl.spec.Restart;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class TaskRunnerTest {
     @TempDir
@@ -124,6 +128,47 @@ class TaskRunnerTest {
         assertThat(status.error())
                 .contains("task: non-zero exit (143): dockerexec: unhealthy container: connection refused");
         assertThat(bench.engine.of("t1").orElseThrow().condition()).isEqualTo(Condition.EXITED);
+    }
+
+    @Test
+    void aProjectsTaskThatHasNotBeenHealthyYetKeepsRunningAndIsStoppedOnlyIfItFailsLater() {
+        startInProject(Restart.Condition.ANY, 0);
+
+        bench.engine.health("t1", Health.UNHEALTHY, "still loading\n");
+        awaitError(Optional.of("unhealthy: still loading"));
+        bench.engine.health("t1", Health.HEALTHY, "ok");
+        assertThat(bench.await("t1", Phase.RUNNING).error()).isEmpty();
+
+        bench.engine.health("t1", Health.UNHEALTHY, "refused");
+        bench.await("t1", Phase.FAILED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"NONE, 0", "ON_FAILURE, 3"})
+    void aProjectsTaskThatMayGetNoReplacementIsNeverStoppedForItsHealth(Restart.Condition condition, int attempts) {
+        startInProject(condition, attempts);
+        bench.engine.health("t1", Health.HEALTHY, "ok");
+        bench.await("t1", Phase.RUNNING);
+
+        bench.engine.health("t1", Health.UNHEALTHY, "refused");
+        awaitError(Optional.of("unhealthy: refused"));
+        bench.engine.health("t1", Health.HEALTHY, "ok");
+        awaitError(Optional.empty());
+
+        assertThat(bench.engine.of("t1").orElseThrow().condition()).isEqualTo(Condition.RUNNING);
+    }
+
+    private void startInProject(Restart.Condition condition, int attempts) {
+        bench.follow(picture(1)
+                .with(task("t1").checked().inProject(new Restart(condition, Duration.ZERO, attempts, Duration.ZERO))));
+        Await.until("the container was started", WorkerFixture.LIMIT, () -> bench.engine.starts("t1") == 1);
+    }
+
+    private void awaitError(Optional<String> error) {
+        Await.until(
+                "the error is " + error,
+                WorkerFixture.LIMIT,
+                () -> bench.status("t1").orElseThrow().error().equals(error));
     }
 
     @Test

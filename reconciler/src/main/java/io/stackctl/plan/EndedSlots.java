@@ -1,0 +1,29 @@
+package io.stackctl.plan;
+
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Node;
+import io.stackctl.cluster.Service;
+import io.stackctl.cluster.Slot;
+import io.stackctl.schedule.Place;
+import io.stackctl.schedule.Slots;
+import io.stackctl.spec.ProjectLifecycle;
+import io.stackctl.spec.ServiceSpec;
+import java.time.Instant;
+
+/** Counts the slots that a rollout of a project's service would start again, as Compose starts exited containers. */
+final class EndedSlots {
+    private EndedSlots() {}
+
+    /** The slots that {@code spec} keeps and whose tasks had ended by {@code when}. */
+    static int count(ClusterState state, Service service, ServiceSpec spec, Instant when) {
+        if (!ProjectLifecycle.applies(spec) || service.stopped()) {
+            return 0;
+        }
+        var slots = Slots.of(service, spec, Place.all(state.tasks().of(service.id())), state.nodes());
+        return (int) slots.kept().stream()
+                .filter(place -> place.endedBy(when))
+                .filter(place -> !(place.slot() instanceof Slot.OnNode(var node))
+                        || state.nodes().get(node).filter(Node::takesNewTasks).isPresent())
+                .count();
+    }
+}

@@ -1,0 +1,203 @@
+package io.stackctl.reconcile;
+
+import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Progress;
+import io.stackctl.cluster.Service;
+import io.stackctl.cluster.Serving;
+import io.stackctl.cluster.Slot;
+import io.stackctl.cluster.StackRevision;
+import io.stackctl.cluster.Task;
+import io.stackctl.reconcile.StartOrder.Unmet;
+import io.stackctl.release.Release;
+import io.stackctl.schedule.Place;
+import io.stackctl.schedule.Slots;
+import io.stackctl.spec.Immutable;
+import io.stackctl.spec.Restart;
+import io.stackctl.spec.ServiceSpec.Dependencies;
+import io.stackctl.spec.ServiceSpec.Dependencies.Condition;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/*
+ * As in Compose, the conditions of indirect dependencies count too, and only tasks of a dependency's current spec and
+ * current run meet a condition. Everything is derived from the services' progress and tasks, so a new leader continues
+ * in the same order. A rollback keeps the order but is never held back by a failure: the previous version of a
+ * migration may well reject the newer schema, and the application must still return.
+ */
+/** Implements {@code depends_on} for every rollout of a project's service. */
+final class ProjectOrder {
+    private final Draft draft;
+    private final Map<String, SortedSet<String>> reachable = new TreeMap<>();
+    private final Release release;
+
+    /** An instance serves one stack in one stage. */
+    ProjectOrder(Draft draft, Release release) {
+        this.draft = draft;
+        this.release = release;
+    }
+
+    /** The nearest dependency that the service's rollout waits for. */
+    Optional<Unmet> unmet(Service service) {
+        boolean back = goesBack(service);
+        if (back && !(service.progress() instanceof Progress.Rolling rolling && !late(service, rolling))) {
+            return Optional.empty();
+        }
+        var prefix = release.stack().name() + "_";
+        var start = service.name().startsWith(prefix) ? service.name().substring(prefix.length()) : service.name();
+        var seen = new TreeSet<>(List.of(start));
+        var open = new ArrayDeque<>(seen);
+        while (!open.isEmpty()) {
+            var from = open.remove();
+            for (var wanted : dependencies(from).entrySet()) {
+                var name = wanted.getKey();
+                var other = find(name);
+                if (other.isEmpty() || reachable(name).contains(from)) {
+                    continue; // Dependencies in a cycle are ignored.
+                }
+                boolean holds = back
+                        ? other.get().progress() instanceof Progress.Rolling
+                                && !met(draft, other.get(), wanted.getValue())
+                        : rolledBackAlone(name, other.get()) || !met(draft, other.get(), wanted.getValue());
+                if (holds) {
+                    return Optional.of(new Unmet(other.get(), name, wanted.getValue()));
+                }
+                if (seen.add(name)) {
+                    open.add(name);
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Whether the rollout should give up. A dependency's own rollout decides how long that dependency may take. */
+    boolean hopeless(Service service, Progress.Rolling rolling, Unmet unmet) {
+        var other = unmet.service();
+        // A failure in this tick may yet roll back the whole release, which must name that failure as its cause.
+        boolean rolled = draft.before()
+                .services()
+                .get(other.id())
+                .filter(before -> before.progress() instanceof Progress.Rolling)
+                .isPresent();
+        if (goesBack(service) || rolled || other.progress() instanceof Progress.Rolling) {
+            return false;
+        }
+        var slots = slots(draft, other);
+        Predicate<Place> over = place -> place.staying().stream().noneMatch(Task::alive);
+        return Release.failure(other).isPresent()
+                || rolledBackAlone(unmet.shortName(), other)
+                || (slots.missing().isEmpty() && slots.kept().stream().allMatch(over))
+                || late(service, rolling);
+    }
+
+    private boolean late(Service service, Progress.Rolling rolling) {
+        Instant limit = ProjectRollout.deadline(draft, service, rolling)
+                .orElse(rolling.startedAt().plus(draft.spec(service).pace().progressDeadline()));
+        if (draft.now().isBefore(limit)) {
+            draft.wakeAt(service, limit);
+            return false;
+        }
+        return true;
+    }
+
+    /** Without a revision to return to, a failed service rolls back by itself. Its old version meets no condition. */
+    private boolean rolledBackAlone(String name, Service other) {
+        var deployed = release.revision().services().get(name);
+        return deployed != null
+                && deployed.version().compareTo(other.version()) > 0
+                && release.revision().result() != StackRevision.Result.SETTLED
+                && !release.revision().waits();
+    }
+
+    private static boolean goesBack(Service service) {
+        return switch (service.progress()) {
+            case Progress.Rolling rolling -> rolling.direction() == Progress.Direction.BACK;
+            case Progress.Paused paused -> paused.direction() == Progress.Direction.BACK;
+            case Progress.Settled _, Progress.RolledBack _ -> false;
+        };
+    }
+
+    /** Every slot must meet the condition while the service is being updated, and one slot at other times. */
+    static boolean met(Draft draft, Service service, Condition condition) {
+        if (draft.spec(service).schedule().isPresent()) {
+            return true;
+        }
+        var slots = slots(draft, service);
+        var places = slots.kept().stream()
+                .filter(place -> !(place.slot() instanceof Slot.OnNode(var node))
+                        || (SlotRolloutStates.replaceable(draft, place) && !draft.behind(node)))
+                .toList();
+        boolean updating = switch (service.progress()) {
+            case Progress.Rolling _ -> true;
+            case Progress.Paused paused -> !paused.asked() || service.canary().isEmpty();
+            case Progress.Settled _, Progress.RolledBack _ -> false;
+        };
+        Predicate<Place> meets = place -> meets(draft, service, place, condition);
+        boolean all = updating || places.isEmpty() || condition == Condition.COMPLETED;
+        return all
+                ? slots.missing().isEmpty() && places.stream().allMatch(meets)
+                : places.stream().anyMatch(meets);
+    }
+
+    private static boolean meets(Draft draft, Service service, Place place, Condition condition) {
+        if (ProjectRollout.due(draft, service, place)) {
+            return false;
+        }
+        // The last task of a service that always restarts is never a completed one.
+        boolean repeats = draft.spec(service).restart().condition() == Restart.Condition.ANY
+                && !draft.spec(service).mode().job();
+        var tasks = repeats && condition == Condition.COMPLETED
+                ? place.tasks()
+                : place.givenUp().map(List::of).orElse(place.staying());
+        return tasks.stream()
+                .filter(task -> !OutdatedTasks.is(draft, service, task))
+                .anyMatch(task -> task.phase() == Phase.COMPLETE
+                        || switch (condition) {
+                            case STARTED ->
+                                StartOrder.ran(task) || task.phase() == Phase.FAILED || task.rests(draft.now());
+                            case HEALTHY -> task.alive() && task.serving() instanceof Serving.In;
+                            case COMPLETED -> false;
+                        });
+    }
+
+    private static Slots slots(Draft draft, Service service) {
+        return Slots.of(
+                service,
+                draft.spec(service),
+                draft.roster(service).places(),
+                draft.state().nodes());
+    }
+
+    private SortedSet<String> reachable(String from) {
+        return reachable.computeIfAbsent(from, _ -> {
+            var reached = new TreeSet<>(List.of(from));
+            var open = new ArrayDeque<>(reached);
+            while (!open.isEmpty()) {
+                dependencies(open.remove()).keySet().stream()
+                        .filter(reached::add)
+                        .forEach(open::add);
+            }
+            return reached;
+        });
+    }
+
+    private SortedMap<String, Condition> dependencies(String name) {
+        return find(name)
+                .flatMap(service -> draft.spec(service).dependencies())
+                .map(Dependencies::on)
+                .orElse(Immutable.emptyMap());
+    }
+
+    private Optional<Service> find(String name) {
+        return Optional.ofNullable(release.revision().services().get(name))
+                .flatMap(key -> draft.state().services().get(key.service()))
+                .filter(service -> !service.removing());
+    }
+}

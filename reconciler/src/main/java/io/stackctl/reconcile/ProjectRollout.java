@@ -1,0 +1,105 @@
+package io.stackctl.reconcile;
+
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.Desired;
+import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Progress;
+import io.stackctl.cluster.Service;
+import io.stackctl.cluster.StackRevision;
+import io.stackctl.cluster.Task;
+import io.stackctl.release.Release;
+import io.stackctl.release.Scaling;
+import io.stackctl.schedule.Place;
+import io.stackctl.spec.ProjectLifecycle;
+import io.stackctl.spec.Restart;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Optional;
+
+/** What the rollout of a project's service does beyond a rolling update. {@link ProjectOrder} decides when. */
+final class ProjectRollout {
+    private ProjectRollout() {}
+
+    /** The release whose spec a project's service has. Empty for any other service, and after a manual update. */
+    static Optional<Release> release(Draft draft, Service service) {
+        var spec = draft.spec(service);
+        if (!ProjectLifecycle.applies(spec)) {
+            return Optional.empty();
+        }
+        return Release.of(draft.state(), service)
+                .filter(release -> release.key(service.id())
+                        .flatMap(draft.state().specs()::get)
+                        .filter(deployed -> Scaling.only(deployed, spec))
+                        .isPresent());
+    }
+
+    /** Whether the rollout only starts a spec that has settled, so that a failure is no reason to leave that spec. */
+    static boolean onlyRestarts(Draft draft, Service service) {
+        return release(draft, service)
+                .filter(release -> release.revision().result() == StackRevision.Result.SETTLED)
+                .isPresent();
+    }
+
+    /** When the deploy that this rollout belongs to times out. */
+    static Optional<Instant> deadline(Draft draft, Service service, Progress.Rolling rolling) {
+        return release(draft, service)
+                .flatMap(release -> release.revision().deadline())
+                .filter(deadline -> rolling.direction() == Progress.Direction.FORWARD
+                        && rolling.startedAt().isBefore(deadline));
+    }
+
+    /** Gives a new task to each slot that is {@link #due}, and returns whether there was one. */
+    static boolean restartEnded(Draft draft, Service service) {
+        boolean any = false;
+        for (var place : draft.roster(service).places()) {
+            if (due(draft, service, place)) {
+                any = true;
+                restart(draft, service, place);
+            }
+        }
+        return any;
+    }
+
+    /** Whether the slot's up-to-date task ended before the rollout began. The update replaces an outdated one. */
+    static boolean due(Draft draft, Service service, Place place) {
+        return service.progress() instanceof Progress.Rolling rolling
+                && place.newest().born().compareTo(rolling.born()) < 0
+                && place.endedBy(rolling.startedAt())
+                && !OutdatedTasks.is(draft, service, place.givenUp().orElse(place.newest()))
+                && SlotRolloutStates.replaceable(draft, place);
+    }
+
+    private static void restart(Draft draft, Service service, Place place) {
+        var changes = new ArrayList<Change>();
+        if (draft.spec(service).mode().job()) {
+            // A job's completed tasks are its progress, so those of the previous run must go.
+            place.tasks()
+                    .forEach(task -> changes.add(new Change.PutTask(TaskShutdown.of(draft, task, Desired.REMOVE))));
+        }
+        var after = Optional.of(place.newest().id());
+        changes.add(new Change.PutTask(TaskFactory.fresh(draft, service, place.slot(), after)));
+        draft.put(changes);
+    }
+
+    /** Whether nothing runs in the slot or is about to run again, so that replacing its task interrupts nothing. */
+    static boolean idle(Draft draft, Service service, Place place) {
+        return place.staying().stream().allMatch(task -> !task.alive() || awaitsStart(draft, service, place, task));
+    }
+
+    /** Whether the task is not yet allowed to run, and does not just continue for one that crashed or had to move. */
+    static boolean awaitsStart(Draft draft, Service service, Place place, Task task) {
+        if (task.desired() != Desired.READY || !task.alive() || task.attempts().total() > 0) {
+            return false;
+        }
+        boolean restarts = draft.spec(service).restart().condition() != Restart.Condition.NONE;
+        return place.tasks().stream()
+                .filter(older -> older.born().compareTo(task.born()) < 0 && StartOrder.ran(older))
+                .filter(older -> older.desired() != Desired.REMOVE && (older.alive() || !older.going()))
+                .filter(older -> draft.spec(task).keepsTasksOf(draft.spec(older)))
+                .noneMatch(older -> older.alive()
+                        || (restarts
+                                && older.phase() == Phase.ORPHANED
+                                && older.status().at().equals(task.createdAt()))
+                        || older.status().at().isAfter(task.createdAt()));
+    }
+}

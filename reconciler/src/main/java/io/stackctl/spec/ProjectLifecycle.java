@@ -1,0 +1,73 @@
+package io.stackctl.spec;
+
+import io.stackctl.spec.ServiceSpec.Dependencies.Condition;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Marks the services that are started, awaited and restarted as in Docker Compose. The mark is a service label, so
+ * adding or removing it replaces no task.
+ */
+public final class ProjectLifecycle {
+    /** The service label. A one-off task does not inherit it. */
+    public static final String LABEL = "io.stackctl.lifecycle";
+
+    private static final String SERVICE = "compose";
+    private static final String ONE_SHOT = "compose-one-shot";
+
+    private ProjectLifecycle() {}
+
+    /** Returns the stack with all of its services marked. */
+    public static StackSpec marked(StackSpec stack) {
+        var awaited = new TreeSet<String>();
+        stack.services().stream()
+                .flatMap(service -> service.dependencies().stream())
+                .forEach(all -> all.on().forEach((name, condition) -> {
+                    if (condition == Condition.COMPLETED) {
+                        awaited.add(stack.name() + "_" + name);
+                    }
+                }));
+        return stack.withServices(stack.services().stream()
+                .map(service -> marked(service, awaited.contains(service.name())))
+                .toList());
+    }
+
+    /** {@code awaited}: whether another service waits for this one to complete. */
+    public static ServiceSpec marked(ServiceSpec spec, boolean awaited) {
+        var labels = new TreeMap<>(spec.labels());
+        labels.put(LABEL, awaited && spec.restart().condition() != Restart.Condition.ANY ? ONE_SHOT : SERVICE);
+        return spec.withLabels(labels);
+    }
+
+    /** Whether the service is marked. A scheduled service only follows its schedule. */
+    public static boolean applies(ServiceSpec spec) {
+        var mark = spec.labels().get(LABEL);
+        return (SERVICE.equals(mark) || ONE_SHOT.equals(mark))
+                && spec.schedule().isEmpty();
+    }
+
+    /** Whether the service's rollout lasts until its tasks have completed, because other services wait for that. */
+    public static boolean isOneShot(ServiceSpec spec) {
+        return applies(spec) && ONE_SHOT.equals(spec.labels().get(LABEL));
+    }
+
+    /** Whether an unhealthy task is stopped. In a project, it must have been healthy and be sure to get a replacement. */
+    public static boolean stopsUnhealthy(ServiceSpec spec, boolean wasHealthy) {
+        var restart = spec.restart();
+        return !applies(spec)
+                || (wasHealthy
+                        && !isOneShot(spec)
+                        && restart.condition() != Restart.Condition.NONE
+                        && restart.maxAttempts() == 0);
+    }
+
+    /** Returns a task's spec with the service's current mark and restart policy, both of which change in place. */
+    public static ServiceSpec updated(ServiceSpec task, ServiceSpec service) {
+        if (!applies(task) && !applies(service)) {
+            return task;
+        }
+        var labels = new TreeMap<>(task.labels());
+        labels.compute(LABEL, (_, _) -> service.labels().get(LABEL));
+        return task.withLabels(labels).withRestart(service.restart());
+    }
+}
