@@ -10,6 +10,11 @@ import java.util.Optional;
 public final class ImageVariants {
     private ImageVariants() {}
 
+    /** Whether a node runs an image of this platform. */
+    public static boolean runs(Platform image, Platform node) {
+        return Filters.runs(List.of(image), node);
+    }
+
     /** Prefers the node's own architecture to the 32-bit architecture of its family. */
     public static Optional<StoredImage.Variant> best(StoredImage image, Platform node) {
         return image.variants().stream()

@@ -32,6 +32,10 @@ public record CommandRun(int code, String out, String err) {
         return with(Optional.of(cluster), Map.of("COMPOSE_FILE", file.toString()), input, arguments);
     }
 
+    static CommandRun withVariables(FakeCluster cluster, Map<String, String> variables, String... arguments) {
+        return with(Optional.of(cluster), variables, "", arguments);
+    }
+
     static CommandRun reading(FakeCluster cluster, String input, String... arguments) {
         return with(Optional.of(cluster), Map.of(), input, arguments);
     }

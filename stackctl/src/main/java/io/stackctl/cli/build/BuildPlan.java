@@ -1,13 +1,13 @@
 package io.stackctl.cli.build;
 
 import io.stackctl.cli.command.CommandException;
+import io.stackctl.cli.image.NodePlatforms;
 import io.stackctl.cluster.Node;
 import io.stackctl.compose.model.Build;
 import io.stackctl.compose.model.ComposeFile;
 import io.stackctl.compose.model.Located;
 import io.stackctl.compose.model.Service;
 import io.stackctl.schedule.Constraints;
-import io.stackctl.spec.Platform;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StackSpec;
 import java.nio.file.Files;
@@ -18,7 +18,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Decides which images are built, for which platforms and in which order. */
@@ -114,15 +113,12 @@ final class BuildPlan {
         if (named.isPresent()) {
             return List.of(named.get());
         }
-        var ofNodes = new TreeSet<String>();
-        stack.services().stream()
-                .filter(spec -> spec.container().image().equals(image))
-                .map(ServiceSpec::placement)
-                .flatMap(placement -> nodes.stream().filter(Constraints.allowed(placement)))
-                .map(node -> node.description().platform())
-                .filter(platform ->
-                        !platform.os().isEmpty() && !platform.architecture().isEmpty())
-                .forEach(platform -> ofNodes.add(name(platform)));
+        var ofNodes = NodePlatforms.of(stack.services().stream()
+                        .filter(spec -> spec.container().image().equals(image))
+                        .map(ServiceSpec::placement)
+                        .flatMap(placement -> nodes.stream().filter(Constraints.allowed(placement)))
+                        .toList())
+                .names();
         if (build.platforms().isEmpty()) {
             return List.copyOf(ofNodes);
         }
@@ -137,18 +133,5 @@ final class BuildPlan {
                     + " lists none of its nodes' platforms; add " + String.join(" or ", ofNodes));
         }
         return usable;
-    }
-
-    /** Nodes report the kernel's name of their architecture. */
-    private static String name(Platform platform) {
-        return platform.os() + "/"
-                + switch (platform.architecture()) {
-                    case "x86_64" -> "amd64";
-                    case "aarch64" -> "arm64";
-                    case "armv6l" -> "arm/v6";
-                    case "armv7l", "armv8l" -> "arm/v7";
-                    case "i386", "i686" -> "386";
-                    default -> platform.architecture();
-                };
     }
 }

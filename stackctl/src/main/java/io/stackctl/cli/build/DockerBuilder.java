@@ -3,6 +3,7 @@ package io.stackctl.cli.build;
 import io.stackctl.cli.command.CommandContext;
 import io.stackctl.cli.command.CommandException;
 import io.stackctl.cli.image.LocalEngine;
+import io.stackctl.compose.model.Build;
 import io.stackctl.compose.model.ComposeFile;
 import io.stackctl.compose.model.ImageReference;
 import io.stackctl.compose.model.Service;
@@ -16,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
@@ -24,6 +26,7 @@ import tools.jackson.databind.json.JsonMapper;
 final class DockerBuilder {
     private static final Pattern PUSHED = Pattern.compile("digest: (sha256:[0-9a-f]{64})");
     private static final Pattern TERMINAL_CODES = Pattern.compile("\\e\\[[0-9;]*[A-Za-z]|\\r");
+    private static final Pattern ENGINE_DRIVER = Pattern.compile("(?m)^Driver:\\s+docker\\s*$");
     private static final int CHUNK_CHARACTERS = 8 << 10;
 
     /** How much of the end of docker's output is kept, for the digest and for errors in quiet mode. */
@@ -53,6 +56,48 @@ final class DockerBuilder {
         } catch (IOException _) {
             return false;
         }
+    }
+
+    /** Fails if an image could not reach the image that it is based on, because only one of them is in the user's engine. */
+    void checkBases(Predicate<BuildTarget> pushed) throws CommandException {
+        Predicate<BuildTarget> inRegistryOnly =
+                target -> pushed.test(target) && target.platforms().size() > 1;
+        for (var target : targets) {
+            for (var service : bases(target.build())) {
+                if (target(service)
+                        .filter(base -> inRegistryOnly.test(base) != inRegistryOnly.test(target))
+                        .isPresent()) {
+                    throw failure(
+                            target,
+                            "build",
+                            "it is based on service " + service
+                                    + ", and only one of them is pushed for several platforms;"
+                                    + " give both an `image` and the same `platforms`, or deploy without --push");
+                }
+            }
+        }
+    }
+
+    private static List<String> bases(Build build) {
+        return build.contexts().values().stream()
+                .filter(location -> location.startsWith(Build.SERVICE_CONTEXT))
+                .map(location -> location.substring(Build.SERVICE_CONTEXT.length()))
+                .toList();
+    }
+
+    /** Returns the name of the engine's own builder, unless that is the selected builder. Other builders do not see the engine's images. */
+    private Optional<String> engineBuilder(BuildTarget target) throws CommandException, InterruptedException {
+        try {
+            return !buildx || ENGINE_DRIVER.matcher(output("buildx", "inspect")).find()
+                    ? Optional.empty()
+                    : Optional.of(output("context", "show").strip());
+        } catch (IOException problem) {
+            throw failure(target, "build", "cannot inspect the builder: " + problem.getMessage());
+        }
+    }
+
+    private String output(String... arguments) throws IOException, InterruptedException {
+        return new String(engine.run(List.of(arguments), InputStream::readAllBytes), StandardCharsets.UTF_8);
     }
 
     /** Builds the image into the user's engine, under {@link BuildTarget#localNames}. */
@@ -125,6 +170,9 @@ final class DockerBuilder {
         }
         arguments.addAll(output);
         arguments.addAll(given.options());
+        if (output.contains("--load") && !bases(build).isEmpty()) {
+            useEngineImages(target, arguments);
+        }
         var variables = new HashMap<>(given.variables());
         // Attestations hold the time of the build, and would make every build a new image. Older plugins lack the
         // option.
@@ -138,16 +186,39 @@ final class DockerBuilder {
         run(target, "build", arguments, variables, build.inline().orElse(""));
     }
 
+    /** Changes the options that would look for the image of another service in a registry. */
+    private void useEngineImages(BuildTarget target, List<String> arguments)
+            throws CommandException, InterruptedException {
+        var changes = new ArrayList<String>();
+        engineBuilder(target).ifPresent(builder -> {
+            arguments.add(arguments.indexOf("--load"), "--builder=" + builder);
+            changes.add("with the builder " + builder);
+            // That builder may be unable to export a cache.
+            if (arguments.removeIf(option -> option.startsWith("--cache-to="))) {
+                changes.add("without `cache_to`");
+            }
+        });
+        if (arguments.remove("--pull")) {
+            changes.add("without `pull`");
+        }
+        if (!changes.isEmpty() && !quiet) {
+            context.tell("Service " + target.service().name() + " is built " + String.join(" and ", changes)
+                    + ", because it needs another service's image from the local Docker Engine");
+        }
+    }
+
     private String localName(String service, String platform) {
+        return target(service).map(target -> target.localName(platform)).orElse(service);
+    }
+
+    private Optional<BuildTarget> target(String service) {
         var image = Optional.ofNullable(file.services().get(service))
                 .flatMap(Service::image)
                 .flatMap(name -> ImageReference.parse(name.value()))
                 .map(ImageReference::withTag);
         return targets.stream()
                 .filter(target -> target.service().name().equals(service) || image.equals(Optional.of(target.image())))
-                .map(target -> target.localName(platform))
-                .findFirst()
-                .orElse(service);
+                .findFirst();
     }
 
     /** Copies docker's output to stderr, and returns its end. There is no time limit, because builds have none. */

@@ -1,43 +1,50 @@
 package io.stackctl.cli.build;
 
-import io.stackctl.cli.client.ClusterClient;
-import io.stackctl.cli.client.ClusterException;
-import io.stackctl.cli.client.Requests;
-import io.stackctl.cli.client.ServiceState;
+import io.stackctl.cli.client.Responses;
 import io.stackctl.cli.image.LocalEngine;
-import io.stackctl.policy.Permission;
+import io.stackctl.cli.image.NodePlatforms;
 import io.stackctl.spec.ContainerSpec;
+import io.stackctl.spec.Platform;
 import io.stackctl.spec.ServiceSpec;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedSet;
-import java.util.TreeSet;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /** Finds the images that {@code docker compose} would take from the user's engine and that the nodes cannot pull. */
 final class LocalOnlyImages {
-    private LocalOnlyImages() {}
+    /** Failures that say nothing about whether the registry has the image. */
+    private static final Pattern TEMPORARY = Pattern.compile(
+            "(?i)toomanyrequests|too many requests|rate limit|\\btimeout\\b|timed out"
+                    + "|deadline exceeded|not respond|interrupted|internal server error|bad gateway|service unavailable");
 
-    /** {@code request} is the deploy with its built images already pinned. */
-    static SortedSet<String> of(Requests.Deploy request, LocalEngine engine, ClusterClient client)
-            throws ClusterException, InterruptedException {
-        var neverInRegistry = new TreeSet<String>();
-        var withDigest = new TreeSet<String>();
-        for (var image : candidates(request)) {
-            digestCount(engine, image)
-                    .ifPresent(count -> (count.equals("0") ? neverInRegistry : withDigest).add(image));
+    private final NodePlatforms nodes;
+    private final SortedMap<String, List<Platform>> neverInRegistry = new TreeMap<>();
+
+    /** The containerd image store gives a digest to every image, so for these only the registry can tell. */
+    private final SortedMap<String, List<Platform>> withDigest = new TreeMap<>();
+
+    /** {@code services} are those whose images are not built. */
+    LocalOnlyImages(List<ServiceSpec> services, LocalEngine engine, NodePlatforms nodes) throws InterruptedException {
+        this.nodes = nodes;
+        for (var image : candidates(services)) {
+            var found = inspect(engine, image, List.of());
+            if (found.isPresent()) {
+                var fields = found.get().split(" ", 2);
+                (fields[0].equals("0") ? neverInRegistry : withDigest)
+                        .put(image, platforms(engine, image, fields[fields.length - 1]));
+            }
         }
-        // The containerd image store gives a digest to every image, so only the registry can tell.
-        if (!withDigest.isEmpty()) {
-            withDigest.retainAll(unresolvable(request, client));
-        }
-        neverInRegistry.addAll(withDigest);
-        return neverInRegistry;
     }
 
-    private static List<String> candidates(Requests.Deploy request) {
-        return request.stack().services().stream()
+    private static List<String> candidates(List<ServiceSpec> services) {
+        return services.stream()
                 .map(ServiceSpec::container)
                 .filter(container -> container.pull() != ContainerSpec.PullPolicy.ALWAYS)
                 .map(ContainerSpec::image)
@@ -46,44 +53,80 @@ final class LocalOnlyImages {
                 .toList();
     }
 
-    /** Empty if there is no engine, or it lacks the image. */
-    private static Optional<String> digestCount(LocalEngine engine, String image) throws InterruptedException {
+    /** The engine describes the client's platform by preference, but may have those of the nodes as well. */
+    private List<Platform> platforms(LocalEngine engine, String image, String preferred) throws InterruptedException {
+        var platforms = new ArrayList<>(List.of(NodePlatforms.parse(preferred)));
+        for (var name : nodes.names()) {
+            if (!platforms.contains(NodePlatforms.parse(name))) {
+                inspect(engine, image, List.of("--platform=" + name))
+                        .map(found -> NodePlatforms.parse(found.substring(found.indexOf(' ') + 1)))
+                        .ifPresent(platforms::add);
+            }
+        }
+        return platforms.stream().distinct().toList();
+    }
+
+    /** Returns the number of registry digests and the platform. Empty if there is no engine, or it lacks the image. */
+    private static Optional<String> inspect(LocalEngine engine, String image, List<String> options)
+            throws InterruptedException {
+        var arguments =
+                new ArrayList<>(List.of("image", "inspect", "--format={{len .RepoDigests}} {{.Os}}/{{.Architecture}}"));
+        arguments.addAll(options);
+        arguments.add(image);
         try {
-            return Optional.of(engine.run(
-                    List.of("image", "inspect", "--format={{len .RepoDigests}}", image),
-                    output -> new String(output.readAllBytes(), StandardCharsets.UTF_8).strip()));
+            return Optional.of(
+                    new String(engine.run(arguments, InputStream::readAllBytes), StandardCharsets.UTF_8).strip());
         } catch (IOException _) {
             return Optional.empty();
         }
     }
 
-    /** An image that the stack already has from a registry is omitted, or a registry outage would replace it with an old copy. */
-    private static List<String> unresolvable(Requests.Deploy request, ClusterClient client)
-            throws ClusterException, InterruptedException {
-        List<String> unchecked;
-        try {
-            unchecked = client.plan(request.asProbe()).unchecked();
-        } catch (ClusterException failure) {
-            // No upload can change this refusal, and repeating the request would add a second entry to the audit log.
-            if (!failure.violations().isEmpty()
-                    && failure.violations().stream()
-                            .noneMatch(violation -> violation.needs().kind() == Permission.Kind.IMAGE)) {
-                throw failure;
+    /** The images that are uploaded whatever the registries say, with their platforms. */
+    SortedMap<String, List<Platform>> neverInRegistry() {
+        return neverInRegistry;
+    }
+
+    /** Whether {@link #unresolvable} can find anything. */
+    boolean dependsOnRegistries() {
+        return !withDigest.isEmpty();
+    }
+
+    /**
+     * Returns the images to upload because their registries do not provide them, each with the registry's reason.
+     *
+     * @param deployed the current services. An image that they have from a registry is omitted, or an outage would replace it with an old copy
+     * @param notices receives why a local copy is not used
+     */
+    SortedMap<String, String> unresolvable(
+            Responses.Preview plan, List<ServiceSpec> deployed, Consumer<String> notices) {
+        var reasons = new TreeMap<String, String>();
+        withDigest.forEach((image, platforms) -> {
+            var reason = reason(plan, image);
+            if (reason.isEmpty()
+                    || deployed.stream()
+                            .anyMatch(spec -> spec.container().image().startsWith(image + "@"))) {
+                return;
             }
-            // The command's own request reports the refusal, if it still applies by then.
-            return List.of();
-        }
-        if (unchecked.isEmpty()) {
-            return List.of();
-        }
-        var deployed = client.services(Optional.empty(), unchecked).services().stream()
-                .map(ServiceState::spec)
-                .map(spec -> spec.container().image())
-                .toList();
-        return request.stack().services().stream()
-                .filter(service -> unchecked.contains(service.name()))
-                .map(service -> service.container().image())
-                .filter(image -> deployed.stream().noneMatch(pinned -> pinned.startsWith(image + "@")))
-                .toList();
+            if (!nodes.run(platforms)) {
+                notices.accept("The local copy of image " + image + " is not used: it " + nodes.mismatch(platforms));
+            } else if (TEMPORARY
+                    .matcher(reason.get().replace(image.replaceFirst(":[^:/]*$", ""), ""))
+                    .find()) {
+                notices.accept("The local copy of image " + image + " is not used, because its registry may only be"
+                        + " unavailable for now; to use the copy, run: stackctl image push " + image);
+            } else {
+                reasons.put(image, reason.get());
+            }
+        });
+        return reasons;
+    }
+
+    private static Optional<String> reason(Responses.Preview plan, String image) {
+        var start = "cannot resolve the digest of image " + image + " for ";
+        return plan.warnings().stream()
+                .filter(warning -> warning.startsWith(start))
+                .map(warning -> warning.substring(warning.indexOf(": ", start.length()) + 1)
+                        .strip())
+                .findFirst();
     }
 }

@@ -7,11 +7,13 @@ import io.stackctl.cli.command.CommandContext;
 import io.stackctl.cli.command.CommandException;
 import io.stackctl.cli.image.ImagePush;
 import io.stackctl.cli.image.LocalEngine;
-import io.stackctl.cli.image.PushedImage;
+import io.stackctl.cli.image.NodePlatforms;
 import io.stackctl.compose.model.ComposeFile;
+import io.stackctl.spec.Platform;
 import io.stackctl.spec.ServiceSpec;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
 /** Builds a project's images, delivers them and those that only the user's engine has, and pins the services to them. */
@@ -39,30 +41,83 @@ public final class ProjectImages {
         this.quiet = quiet;
     }
 
-    /** Returns the request with each service pinned to the image that was delivered for it. */
-    public Requests.Deploy resolve(ComposeFile file, Requests.Deploy request)
+    /**
+     * Returns the request with each service pinned to the image that was delivered for it. Nothing is built or uploaded for a request that
+     * the managers refuse.
+     *
+     * @param uploadsFiles whether the caller goes on to upload files
+     */
+    public Requests.Deploy resolve(ComposeFile file, Requests.Deploy request, boolean uploadsFiles)
             throws CommandException, ClusterException, InterruptedException {
-        boolean builds = file.services().values().stream()
-                .anyMatch(service -> service.build().isPresent());
-        var pinned = builds ? built(file, request) : request;
-        for (var image : LocalOnlyImages.of(pinned, new LocalEngine(context.environment()), client)) {
-            if (!quiet) {
-                context.tell(
-                        "Image " + image + " is taken from the local Docker Engine, because the nodes cannot pull it");
-            }
-            pinned = pin(pinned, image, send(request, image, List.of(image))::applyTo);
+        var nodes = client.nodes().nodes();
+        var platforms = NodePlatforms.of(nodes);
+        var targets = BuildPlan.of(file, request.stack(), nodes);
+        var pending = new TreeMap<String, List<Platform>>();
+        targets.forEach(target -> pending.put(
+                target.image(),
+                target.platforms().stream().map(NodePlatforms::parse).distinct().toList()));
+        var local = new LocalOnlyImages(
+                request.stack().services().stream()
+                        .filter(service ->
+                                !pending.containsKey(service.container().image()))
+                        .toList(),
+                new LocalEngine(context.environment()),
+                platforms);
+        pending.putAll(local.neverInRegistry());
+        if (pending.isEmpty() && !local.dependsOnRegistries() && !uploadsFiles) {
+            return request;
         }
-        return pinned;
+        var preflight = new Preflight(client, delivery != Delivery.NONE);
+        var plan = preflight.beforeBuilds(request, pending);
+
+        var uploads = new ArrayList<Upload>();
+        targets.stream()
+                .filter(target -> !isPushed(target))
+                .forEach(target -> uploads.add(new Upload(target.image(), target.localNames(), NodePlatforms.ANY)));
+        var reasons = new TreeMap<String, String>();
+        local.neverInRegistry().keySet().forEach(image -> reasons.put(image, ""));
+        if (plan.isPresent() && !plan.get().unchecked().isEmpty()) {
+            reasons.putAll(local.unresolvable(plan.get(), preflight.deployed(request), this::tell));
+        }
+        reasons.forEach((image, reason) -> {
+            tell("Image " + image + " is taken from the local Docker Engine, because the nodes cannot pull it"
+                    + (reason.isEmpty() ? "" : ": " + reason));
+            uploads.add(new Upload(image, List.of(image), platforms));
+        });
+        boolean sends = delivery != Delivery.NONE && (uploadsFiles || !uploads.isEmpty());
+        if (sends) {
+            client.images().requireUploads(request.stack().name());
+        }
+
+        var built = targets.isEmpty() ? request : build(file, targets, request);
+        if (sends && !(preflight.isConclusive() && request.conduct().plan().isEmpty())) {
+            var _ = preflight.check(pinned(built, uploads, false));
+        }
+        // Uploads come last, because managers keep an upload that no deploy uses only for a while.
+        return pinned(built, uploads, sends);
     }
 
-    private Requests.Deploy built(ComposeFile file, Requests.Deploy request)
-            throws CommandException, ClusterException, InterruptedException {
-        var targets = BuildPlan.of(file, request.stack(), client.nodes().nodes());
+    /** An image of the user's engine, as {@link ImagePush} takes it. */
+    private record Upload(String image, List<String> local, NodePlatforms nodes) {}
+
+    private void tell(String notice) {
+        if (!quiet) {
+            context.tell(notice);
+        }
+    }
+
+    private boolean isPushed(BuildTarget target) {
+        return delivery == Delivery.REGISTRY && target.service().image().isPresent();
+    }
+
+    /** Builds every image, and pins those that go to a registry. */
+    private Requests.Deploy build(ComposeFile file, List<BuildTarget> targets, Requests.Deploy request)
+            throws CommandException, InterruptedException {
         var builder = new DockerBuilder(context, file, targets, quiet);
+        builder.checkBases(this::isPushed);
         var pinned = request;
-        var loaded = new ArrayList<BuildTarget>();
         for (var target : targets) {
-            if (delivery == Delivery.REGISTRY && target.service().image().isPresent()) {
+            if (isPushed(target)) {
                 var reference = target.image() + "@" + builder.push(target);
                 pinned = pin(
                         pinned,
@@ -70,21 +125,22 @@ public final class ProjectImages {
                         spec -> spec.withContainer(spec.container().withImage(reference)));
             } else {
                 builder.load(target);
-                loaded.add(target);
             }
-        }
-        // Uploads come last, because managers keep an upload that no deploy uses only for a while.
-        for (var target : loaded) {
-            pinned = pin(pinned, target.image(), send(request, target.image(), target.localNames())::applyTo);
         }
         return pinned;
     }
 
-    private PushedImage send(Requests.Deploy request, String image, List<String> local)
+    private Requests.Deploy pinned(Requests.Deploy request, List<Upload> uploads, boolean send)
             throws CommandException, ClusterException, InterruptedException {
-        return delivery == Delivery.NONE
-                ? ImagePush.identify(context, image, local)
-                : new ImagePush(context, client, quiet).push(request.stack().name(), image, local);
+        var pinned = request;
+        for (var upload : uploads) {
+            var image = send
+                    ? new ImagePush(context, client, quiet)
+                            .push(request.stack().name(), upload.image(), upload.local(), upload.nodes())
+                    : ImagePush.identify(context, upload.image(), upload.local(), upload.nodes());
+            pinned = pin(pinned, upload.image(), image::applyTo);
+        }
+        return pinned;
     }
 
     /** A service without {@code build} may use the image that another service builds. */

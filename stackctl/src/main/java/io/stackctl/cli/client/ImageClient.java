@@ -2,6 +2,7 @@ package io.stackctl.cli.client;
 
 import io.grpc.Channel;
 import io.stackctl.wire.ImageConfig;
+import io.stackctl.wire.proto.FindBlobsRequest;
 import io.stackctl.wire.proto.ImagesGrpc;
 import io.stackctl.wire.proto.ListImagesRequest;
 import io.stackctl.wire.proto.RemoveImageRequest;
@@ -50,6 +51,12 @@ public final class ImageClient {
     /** Uploads what the cluster lacks, and returns once a majority of managers has the image. */
     public Uploaded push(Upload upload, Source source) throws ClusterException, IOException, InterruptedException {
         return new ImageUpload(channel, upload, source).run();
+    }
+
+    /** Fails if the cluster cannot store images, or the caller may not upload any for the stack. */
+    public void requireUploads(String stack) throws ClusterException, InterruptedException {
+        var _ = Calls.retried(() -> stub(channel)
+                .findBlobs(FindBlobsRequest.newBuilder().setStack(stack).build()));
     }
 
     public List<ImageState> list() throws ClusterException, InterruptedException {

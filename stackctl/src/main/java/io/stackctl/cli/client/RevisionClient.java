@@ -9,6 +9,7 @@ import io.stackctl.wire.proto.ControlGrpc;
 import io.stackctl.wire.proto.DescribeRevisionRequest;
 import io.stackctl.wire.proto.DescribeStackRequest;
 import java.time.Duration;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
 /** Queries stack and cluster revisions. Calls behave as in {@link ClusterClient}. */
@@ -32,6 +33,15 @@ public final class RevisionClient {
                 .setRevision(revision)
                 .build();
         return Calls.retried(() -> SpecCodec.fromMessage(control(Limits.CALL).describeRevision(request)));
+    }
+
+    /** Like {@link ClusterClient#plan}, and also fails for what only a deploy checks. */
+    public Responses.Preview checkDeploy(Requests.Deploy deploy) throws ClusterException, InterruptedException {
+        var request = RequestMessages.deploy(UUID.randomUUID().toString(), deploy).toBuilder()
+                .setTakesWarnings(true)
+                .build();
+        return Calls.retried(
+                () -> ResponseMessages.preview(control(Limits.DEPLOY_CALL).planStack(request)));
     }
 
     /** Waits up to several seconds for a cluster revision newer than {@code known}, and returns the newest revision. */

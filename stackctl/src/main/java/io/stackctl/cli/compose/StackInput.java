@@ -183,7 +183,7 @@ public final class StackInput {
             throws CommandException, ClusterException, InterruptedException {
         return building.isEmpty()
                 ? request
-                : new ProjectImages(context, client, delivery, quiet).resolve(building.get(), request);
+                : new ProjectImages(context, client, delivery, quiet).resolve(building.get(), request, false);
     }
 
     /** Returns each service's location in the files, by short name. Available once the files have been read. */

@@ -14,10 +14,12 @@ import io.stackctl.wire.ImageConfig;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * Uploads images from the user's engine to the managers. In every method, {@code name} is the name that the cluster shows,
  * and {@code local} has one image of the engine for each platform.
+ * Of a local image with several platforms, those of {@code nodes} are used.
  */
 public final class ImagePush {
     private final CommandContext context;
@@ -41,28 +43,32 @@ public final class ImagePush {
     }
 
     /** Returns what a push would return, without uploading anything. */
-    public static PushedImage identify(CommandContext context, String name, List<String> local)
+    public static PushedImage identify(CommandContext context, String name, List<String> local, NodePlatforms nodes)
             throws CommandException, InterruptedException {
         try (var progress = new TransferLine(context, true);
                 var blobs = new LocalBlobs(name, progress)) {
-            return read(context, name, local, blobs);
+            return read(context, name, local, nodes, blobs);
         } catch (IOException | DecodeException failure) {
             throw unreadable(name, failure);
         }
     }
 
     /** Uploads an image for a deploy of the stack. The cluster keeps it while a retained revision uses it. */
-    public PushedImage push(String stack, String name, List<String> local)
+    public PushedImage push(String stack, String name, List<String> local, NodePlatforms nodes)
             throws CommandException, ClusterException, InterruptedException {
-        return push(stack, name, local, false);
+        return push(stack, name, local, nodes, false);
     }
 
     /** With {@code tag}, later deploys resolve the name to this image. */
-    PushedImage push(String stack, String name, List<String> local, boolean tag)
+    PushedImage push(String stack, String name, List<String> local, NodePlatforms nodes, boolean tag)
             throws CommandException, ClusterException, InterruptedException {
         try (var progress = new TransferLine(context, quiet);
                 var blobs = new LocalBlobs(name, progress)) {
-            var image = read(context, name, local, blobs);
+            var image = read(context, name, local, nodes, blobs);
+            if (!nodes.run(image.platforms())) {
+                progress.tell("warning: image " + name + " " + nodes.mismatch(image.platforms())
+                        + "; build or pull it with --platform " + nodes.names().getFirst());
+            }
             boolean remote = !(context.host() instanceof HostAddress.Unix);
             var uploaded =
                     client.images().push(new ImageClient.Upload(stack, name, tag, blobs.configs(), remote), blobs);
@@ -72,21 +78,26 @@ public final class ImagePush {
                     .distinct()
                     .count();
             progress.step("Image " + name + ": sent " + uploaded.layers() + " of " + layers
-                    + (layers == 1 ? " layer (" : " layers (") + Sizes.binary(uploaded.bytes(), 1) + ")");
+                    + (layers == 1 ? " layer (" : " layers (") + Sizes.binary(uploaded.bytes(), 1) + ") for "
+                    + image.platforms().stream()
+                            .map(one -> one.os() + "/" + one.architecture())
+                            .sorted()
+                            .collect(Collectors.joining(", ")));
             return new PushedImage(uploaded.reference(), image.platforms());
         } catch (IOException | DecodeException failure) {
             throw unreadable(name, failure);
         }
     }
 
-    private static PushedImage read(CommandContext context, String name, List<String> local, LocalBlobs blobs)
+    private static PushedImage read(
+            CommandContext context, String name, List<String> local, NodePlatforms nodes, LocalBlobs blobs)
             throws CommandException, IOException, DecodeException, InterruptedException {
         if (StoredReference.of(name, "0".repeat(64)).isEmpty()) {
             throw CommandException.error("invalid image name: " + name
                     + "; expected NAME[:TAG], with a name in lowercase and without a digest");
         }
         for (var image : local) {
-            blobs.add(new LocalEngine(context.environment()), image);
+            blobs.add(new LocalEngine(context.environment()), image, nodes);
         }
         var configs = blobs.configs();
         return new PushedImage(

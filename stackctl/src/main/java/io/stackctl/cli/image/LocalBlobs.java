@@ -2,12 +2,14 @@ package io.stackctl.cli.image;
 
 import io.stackctl.cli.client.ImageClient;
 import io.stackctl.cli.transfer.TransferLine;
+import io.stackctl.spec.Platform;
 import io.stackctl.wire.ImageConfig;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 
@@ -28,13 +30,20 @@ final class LocalBlobs implements ImageClient.Source, Closeable {
         this.progress = progress;
     }
 
-    void add(LocalEngine engine, String local) throws IOException, InterruptedException {
-        var image = new LocalImage(engine, local, progress);
-        images.add(image);
-        var config = image.config();
-        configs.add(config);
-        owners.put(config.digest(), image);
-        config.layers().forEach(layer -> owners.putIfAbsent(layer, image));
+    void add(LocalEngine engine, String local, NodePlatforms nodes) throws IOException, InterruptedException {
+        int before = images.size();
+        LocalImage.find(engine, local, nodes, progress, images);
+        var platforms = new HashSet<Platform>();
+        for (var image : images.subList(before, images.size())) {
+            var config = image.config();
+            // The engine may choose the same platform for two nodes, or two variants that the cluster cannot tell
+            // apart.
+            if (platforms.add(config.platform())) {
+                configs.add(config);
+                owners.put(config.digest(), image);
+                config.layers().forEach(layer -> owners.putIfAbsent(layer, image));
+            }
+        }
     }
 
     List<ImageConfig> configs() {

@@ -31,13 +31,41 @@ final class LocalImage implements Closeable {
     private final String name;
     private final JsonNode description;
     private final TransferLine progress;
+    /** The options of {@code docker save} that select one platform of the image. */
+    private final List<String> selection;
+
     private Optional<SavedImage> saved = Optional.empty();
 
-    LocalImage(LocalEngine engine, String name, TransferLine progress) throws IOException, InterruptedException {
+    private LocalImage(
+            LocalEngine engine, String name, TransferLine progress, JsonNode description, List<String> selection) {
         this.engine = engine;
         this.name = name;
         this.progress = progress;
-        this.description = inspect(engine, name);
+        this.description = description;
+        this.selection = selection;
+    }
+
+    /**
+     * Adds each platform of the image that the nodes need to {@code found}, or else the engine's own choice. The containerd image store
+     * keeps several platforms under one name, and prefers the client's.
+     */
+    static void find(
+            LocalEngine engine, String name, NodePlatforms nodes, TransferLine progress, List<LocalImage> found)
+            throws IOException, InterruptedException {
+        var description = inspect(engine, name);
+        int before = found.size();
+        for (var platform : description.has("Descriptor") ? nodes.names() : List.<String>of()) {
+            var image = new LocalImage(engine, name, progress, description, List.of("--platform=" + platform));
+            try {
+                image.saved();
+                found.add(image);
+            } catch (LocalEngine.Failed _) {
+                // The engine lacks this platform. Any other error recurs below, or shows as a missing platform.
+            }
+        }
+        if (found.size() == before) {
+            found.add(new LocalImage(engine, name, progress, description, List.of()));
+        }
     }
 
     static JsonNode inspect(LocalEngine engine, String name) throws IOException, InterruptedException {
@@ -87,8 +115,10 @@ final class LocalImage implements Closeable {
         var file = temporaryFile();
         try {
             // By ID, because a concurrent build may move the name.
-            var _ = engine.run(
-                    List.of("image", "save", "--", description.path("Id").asString("")), output -> copy(output, file));
+            var arguments = new ArrayList<>(List.of("image", "save"));
+            arguments.addAll(selection);
+            arguments.addAll(List.of("--", description.path("Id").asString("")));
+            var _ = engine.run(arguments, output -> copy(output, file));
             return new SavedImage(file.position(0));
         } catch (IOException | InterruptedException failure) {
             file.close();

@@ -51,13 +51,14 @@ public final class PushImagesCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         try (var client = context.connect()) {
             var push = new ImagePush(context, client, quiet);
+            var nodes = NodePlatforms.of(client.nodes().nodes());
             if (name.isEmpty()) {
                 for (var image : images) {
                     context.printLine(
-                            push.push(stack, image, List.of(image), true).reference());
+                            push.push(stack, image, List.of(image), nodes, true).reference());
                 }
             } else {
-                context.printLine(push.push(stack, name, images, true).reference());
+                context.printLine(push.push(stack, name, images, nodes, true).reference());
             }
         }
         return ExitCode.SUCCESS.number();

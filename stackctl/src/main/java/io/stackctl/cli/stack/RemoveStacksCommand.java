@@ -32,8 +32,7 @@ import picocli.CommandLine.Parameters;
             "  stackctl rm --volumes demo",
             "",
             "Waits until all tasks have stopped. Named volumes are kept unless you use --volumes.",
-            "External objects are never removed.",
-            "In a Compose project's directory, the default is the project's stack, after a confirmation."
+            "External objects are never removed."
         })
 public final class RemoveStacksCommand implements Callable<Integer>, ProjectCommand {
     /** The order in which Docker prints removed objects. */
@@ -64,6 +63,11 @@ public final class RemoveStacksCommand implements Callable<Integer>, ProjectComm
 
     public RemoveStacksCommand(CommandContext context) {
         this.context = context;
+    }
+
+    @Override
+    public String defaultText() {
+        return "the stack of the Compose project in this directory, after a confirmation";
     }
 
     @Override

@@ -1,0 +1,119 @@
+package io.stackctl.cli.build;
+
+import io.stackctl.cli.client.ClusterClient;
+import io.stackctl.cli.client.ClusterException;
+import io.stackctl.cli.client.Requests;
+import io.stackctl.cli.client.Responses;
+import io.stackctl.cli.client.ServiceState;
+import io.stackctl.plan.ImageCatalog;
+import io.stackctl.plan.Refusal;
+import io.stackctl.spec.Platform;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.StoredReference;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Asks the managers whether they would refuse a deploy whose images are not built or uploaded yet. */
+final class Preflight {
+    private static final String UNKNOWN_ID = "0".repeat(64);
+
+    private final ClusterClient client;
+    private final boolean deploying;
+    private boolean conclusive = true;
+
+    /** {@code deploying} adds the checks that a plan omits. */
+    Preflight(ClusterClient client, boolean deploying) {
+        this.client = client;
+        this.deploying = deploying;
+    }
+
+    List<ServiceSpec> deployed(Requests.Deploy request) throws ClusterException, InterruptedException {
+        return client.services(Optional.of(request.stack().name()), List.of()).services().stream()
+                .map(ServiceState::spec)
+                .toList();
+    }
+
+    /**
+     * Fails if the deploy would be refused whether or not the pending images turn out to have changed.
+     *
+     * @param pending the platforms of each image whose identity is not known yet
+     * @return the plan, if the managers provided one
+     */
+    Optional<Responses.Preview> beforeBuilds(Requests.Deploy request, Map<String, List<Platform>> pending)
+            throws ClusterException, InterruptedException {
+        var changed = assuming(request, pending, List.of());
+        try {
+            return check(changed);
+        } catch (ClusterException refused) {
+            // Some rules apply only to services that change.
+            var unchanged = assuming(request, pending, deployed(request));
+            if (unchanged.stack().equals(changed.stack())) {
+                throw refused;
+            }
+            conclusive = false;
+            return check(unchanged);
+        }
+    }
+
+    /** Whether the result of {@link #beforeBuilds} also holds for images that have changed. */
+    boolean isConclusive() {
+        return conclusive;
+    }
+
+    /** Pins each pending image to what the deployed service has for the same platforms, or else to a new image. */
+    private static Requests.Deploy assuming(
+            Requests.Deploy request, Map<String, List<Platform>> pending, List<ServiceSpec> deployed) {
+        var services = request.stack().services().stream()
+                .map(service -> Optional.ofNullable(
+                                pending.get(service.container().image()))
+                        .map(platforms -> assuming(service, platforms, deployed))
+                        .orElse(service))
+                .toList();
+        var assumed = request.withStack(request.stack().withServices(services));
+        // A reviewed plan names the real images.
+        return request.conduct().plan().isEmpty() ? assumed : assumed.asProbe();
+    }
+
+    private static ServiceSpec assuming(ServiceSpec service, List<Platform> platforms, List<ServiceSpec> deployed) {
+        return deployed.stream()
+                .filter(live -> live.name().equals(service.name()))
+                .filter(live -> live.container().image().contains("@"))
+                .filter(live -> Set.copyOf(live.placement().imagePlatforms()).equals(Set.copyOf(platforms)))
+                .findFirst()
+                .map(live -> ImageCatalog.pinned(
+                        service, live.container().image(), live.placement().imagePlatforms()))
+                .or(() -> StoredReference.of(service.container().image(), UNKNOWN_ID)
+                        .map(reference -> ImageCatalog.pinned(service, reference.text(), platforms)))
+                .orElse(service);
+    }
+
+    /** Fails if the managers refuse the request. Other failures are left to the command's own request, if they still apply by then. */
+    Optional<Responses.Preview> check(Requests.Deploy request) throws ClusterException, InterruptedException {
+        try {
+            return Optional.of(deploying ? client.revisions().checkDeploy(request) : client.plan(request));
+        } catch (ClusterException failure) {
+            boolean refused = switch (failure.reason()) {
+                case REFUSED -> !waitsForAnotherDeploy(request.stack().name(), failure);
+                case NOT_FOUND, CANNOT_BE_PLACED, STALE_PLAN -> true;
+                default -> false;
+            };
+            if (refused) {
+                throw failure;
+            }
+            return Optional.empty();
+        }
+    }
+
+    /** Such a refusal ends while this deploy waits for the stack's lock. */
+    private boolean waitsForAnotherDeploy(String name, ClusterException failure)
+            throws ClusterException, InterruptedException {
+        return client.stacks().stream()
+                .filter(summary -> summary.stack().name().equals(name))
+                .flatMap(summary -> summary.stack().revisions().stream())
+                .anyMatch(revision -> new Refusal.PreDeployRuns(name, revision.number())
+                        .sentence()
+                        .equals(failure.getMessage()));
+    }
+}

@@ -1,0 +1,147 @@
+package io.stackctl.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Map;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A project's images on an arm64 client, whose docker is a script with the containerd image store. The nodes are amd64. */
+class ProjectImagesTest {
+    private static final String DOCKER = """
+            #!/bin/sh
+            echo "$*" >> calls
+            case "$*" in
+              "buildx inspect") echo "Driver:   docker-container" ;;
+              "context show") echo desktop ;;
+              "image inspect --format"*--platform=linux/amd64*) test -f amd64.tar && echo "1 linux/amd64" ;;
+              "image inspect --format"*) echo "1 linux/arm64" ;;
+              "image inspect"*) echo '[{"Id": "sha256:1", "Descriptor": {}}]' ;;
+              "image save --platform=linux/amd64"*) cat amd64.tar ;;
+              "image save"*) cat arm64.tar ;;
+            esac
+            """;
+    private static final String PRIVATE = "services: {web: {image: 'private/web:1'}}";
+
+    private final FakeCluster cluster = new FakeCluster();
+
+    @TempDir
+    private Path directory = Path.of("");
+
+    @BeforeEach
+    void installDocker() throws IOException {
+        var script = DOCKER.replace("#!/bin/sh\n", "#!/bin/sh\ncd '" + directory + "'\n");
+        Files.setPosixFilePermissions(
+                Files.writeString(directory.resolve("docker"), script), PosixFilePermissions.fromString("rwx------"));
+        Files.writeString(directory.resolve("Dockerfile"), "FROM scratch\n");
+        Files.writeString(directory.resolve("calls"), "");
+        addPlatform("arm64");
+    }
+
+    @AfterEach
+    void closeCluster() {
+        cluster.close();
+    }
+
+    private void addPlatform(String architecture) throws IOException {
+        var files = Map.of(
+                "manifest.json",
+                "[{\"Config\": \"config\", \"Layers\": []}]",
+                "config",
+                "{\"os\": \"linux\", \"architecture\": \"" + architecture + "\"}");
+        try (var tar = new TarArchiveOutputStream(Files.newOutputStream(directory.resolve(architecture + ".tar")))) {
+            for (var file : files.entrySet()) {
+                var entry = new TarArchiveEntry(file.getKey());
+                entry.setSize(file.getValue().length());
+                tar.putArchiveEntry(entry);
+                tar.write(file.getValue().getBytes(StandardCharsets.US_ASCII));
+                tar.closeArchiveEntry();
+            }
+        }
+    }
+
+    private CommandRun run(String command, String compose) throws IOException {
+        var file = Files.writeString(directory.resolve("compose.yml"), compose);
+        var variables = Map.of("PATH", directory + ":/usr/bin:/bin", "TMPDIR", directory.toString());
+        return CommandRun.withVariables(cluster, variables, command, "--project", "-c", file.toString(), "demo");
+    }
+
+    private List<String> builds() throws IOException {
+        return Files.readAllLines(directory.resolve("calls")).stream()
+                .filter(call -> call.startsWith("buildx build"))
+                .toList();
+    }
+
+    private void lookupFails(String reason) {
+        cluster.plan = cluster.plan.toBuilder()
+                .clearWarnings()
+                .addUnchecked("demo_web")
+                .addWarnings("cannot resolve the digest of image private/web:1 for service demo_web: " + reason)
+                .build();
+    }
+
+    private String lastRequest() {
+        return cluster.deploys.getLast().getStack().toString();
+    }
+
+    @Test
+    void aClusterThatCannotStoreImagesIsNoticedBeforeTheBuild() throws IOException {
+        assertThat(run("deploy", "services: {web: {build: .}}").err()).contains("does not support this request");
+        assertThat(builds()).isEmpty();
+    }
+
+    @Test
+    void aCopyThatFitsNoNodeIsNotUsed() throws IOException {
+        lookupFails("pull access denied");
+
+        assertThat(run("diff", PRIVATE).err()).contains("is for linux/arm64, but the nodes run linux/amd64");
+        assertThat(lastRequest()).doesNotContain("stackctl.internal");
+    }
+
+    @Test
+    void aCopyIsUsedInTheNodesPlatformAndWithTheRegistrysReason() throws IOException {
+        addPlatform("amd64");
+        lookupFails("pull access denied; if the image is private, run docker login");
+
+        assertThat(run("diff", PRIVATE).err()).contains("cannot pull it: pull access denied", "docker login");
+        assertThat(lastRequest())
+                .contains("stackctl.internal/private/web", "amd64")
+                .doesNotContain("arm64");
+    }
+
+    @Test
+    void aCopyDoesNotReplaceARegistryThatIsBusy() throws IOException {
+        addPlatform("amd64");
+        for (var reason : List.of("toomanyrequests: slow down", "the engine did not respond in time", "i/o timeout")) {
+            lookupFails(reason);
+
+            assertThat(run("diff", PRIVATE).err()).contains("stackctl image push private/web:1");
+            assertThat(lastRequest()).doesNotContain("stackctl.internal");
+        }
+    }
+
+    @Test
+    void anImageBasedOnAServiceIsBuiltWhereThatImageIs() throws IOException {
+        var diff = run("diff", """
+                services:
+                  base: {build: {context: ., pull: true}}
+                  web: {build: {context: ., pull: true, additional_contexts: {base: "service:base"}}}
+                """);
+
+        assertThat(diff.err()).contains("Service web is built with the builder desktop and without `pull`");
+        assertThat(builds().getFirst()).contains("--pull").doesNotContain("--builder");
+        assertThat(builds().getLast())
+                .contains("--builder=desktop", "docker-image://demo-base")
+                .doesNotContain("--pull");
+    }
+}
