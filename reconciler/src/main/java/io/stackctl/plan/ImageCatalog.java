@@ -9,6 +9,7 @@ import io.stackctl.cluster.StoredImage;
 import io.stackctl.spec.Platform;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StoredReference;
+import io.stackctl.spec.archive.ArchiveConfigs;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +18,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Decides which stored images a stack may use, and how long they are kept. */
 public final class ImageCatalog {
@@ -83,8 +85,7 @@ public final class ImageCatalog {
     public static Optional<String> refusal(ClusterState before, List<Change> changes) {
         var specs = new ArrayList<Change.PutSpec>();
         for (var change : changes) {
-            if (change instanceof Change.PutSpec put
-                    && put.spec().container().image().startsWith(StoredReference.PREFIX)) {
+            if (change instanceof Change.PutSpec put && !references(put.spec()).isEmpty()) {
                 specs.add(put);
             }
         }
@@ -93,15 +94,32 @@ public final class ImageCatalog {
         }
         var after = before.with(changes);
         return specs.stream()
-                .filter(put -> !available(after, put.key(), put.spec()))
-                .findFirst()
-                .map(put -> ("image %s of service %s is not stored in the cluster, or belongs to another stack;"
-                                + " upload it with stackctl image push or stackctl deploy --build")
-                        .formatted(put.spec().container().image(), put.spec().name()));
+                .flatMap(put -> references(put.spec()).stream()
+                        .filter(reference -> !available(after, put.key(), put.spec(), reference))
+                        .map(reference ->
+                                ("image %s of service %s is not stored in the cluster, or belongs to another stack;"
+                                                + " upload it with %s")
+                                        .formatted(reference, put.spec().name(), uploadCommand(reference))))
+                .findFirst();
     }
 
-    private static boolean available(ClusterState state, SpecKey key, ServiceSpec spec) {
-        var reference = spec.container().image();
+    /** The command that uploads the image. */
+    public static String uploadCommand(String reference) {
+        return ArchiveConfigs.holdsFiles(reference)
+                ? "stackctl deploy --project"
+                : "stackctl image push or stackctl deploy --build";
+    }
+
+    /** The stored images that the spec needs: its own, and those with its large project files. */
+    public static List<String> references(ServiceSpec spec) {
+        var image = spec.container().image();
+        var files = ArchiveConfigs.storedImages(spec.container());
+        return image.startsWith(StoredReference.PREFIX)
+                ? Stream.concat(Stream.of(image), files.stream()).toList()
+                : files;
+    }
+
+    private static boolean available(ClusterState state, SpecKey key, ServiceSpec spec, String reference) {
         return owner(state, key)
                 .or(() -> Optional.ofNullable(spec.labels().get(STACK_LABEL)))
                 .map(stack -> find(state, stack, reference))
@@ -127,9 +145,8 @@ public final class ImageCatalog {
     public static SortedMap<String, SortedSet<String>> users(ClusterState state) {
         var users = new TreeMap<String, SortedSet<String>>();
         for (var spec : state.specs()) {
-            if (spec.container().image().startsWith(StoredReference.PREFIX)) {
-                users.computeIfAbsent(spec.container().image(), _ -> new TreeSet<>())
-                        .add(spec.name());
+            for (var reference : references(spec)) {
+                users.computeIfAbsent(reference, _ -> new TreeSet<>()).add(spec.name());
             }
         }
         return users;

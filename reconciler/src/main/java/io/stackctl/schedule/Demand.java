@@ -101,7 +101,8 @@ public record Demand(
     }
 
     private static int format(ContainerSpec container) {
-        if (ArchiveConfigs.needsSync(container)) {
+        if (ArchiveConfigs.needsSync(container)
+                || !ArchiveConfigs.storedImages(container).isEmpty()) {
             return ArchiveConfigs.SYNC_FORMAT;
         }
         boolean plain = container.command().hooks().isEmpty()

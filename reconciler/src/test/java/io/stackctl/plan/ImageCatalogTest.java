@@ -11,9 +11,11 @@ import io.stackctl.schedule.ImageVariants;
 import io.stackctl.spec.Platform;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StoredReference;
+import io.stackctl.spec.archive.ArchiveConfigs;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -139,5 +141,42 @@ class ImageCatalogTest {
                                 .map(variant -> variant.platform().architecture())
                                 .orElse("none")))
                 .containsExactly("amd64", "arm", "none");
+    }
+
+    @Test
+    void largeProjectFilesAreAnImageOfTheirStackAndNeedAnUpgradedNode() {
+        var id = "1".repeat(64);
+        var reference =
+                StoredReference.of(ArchiveConfigs.IMAGE_NAME, id).orElseThrow().text();
+        var stack = Specs.with(
+                Specs.stack("demo", Specs.files(Specs.service("demo_web"), List.of(), List.of("demo_files"))),
+                List.of(),
+                List.of(Specs.config(
+                        "demo_files", ArchiveConfigs.storedVersion(id).value())));
+        Consumer<String> upload = owner -> deploys.apply(ImageCatalog.add(
+                deploys.state(),
+                new StoredImage(
+                        owner,
+                        ArchiveConfigs.IMAGE_NAME,
+                        reference,
+                        List.of(),
+                        false,
+                        Deploys.NOW,
+                        Optional.of(LATER))));
+        addNode(7);
+        assertThat(deploys.refused(stack)).singleElement().asString().contains("too old");
+        addNode(8);
+
+        upload.accept("other");
+        assertThat(ImageCatalog.refusal(
+                        deploys.state(), deploys.accepted(stack, Deploys.PLAIN).changes()))
+                .hasValueSatisfying(why -> assertThat(why).contains("another stack", "deploy --project"));
+        upload.accept("demo");
+        assertThat(ImageCatalog.refusal(deploys.state(), deploys.deploy(stack).changes()))
+                .isEmpty();
+
+        assertThat(afterCollection(LATER)).contains(reference);
+        deploys.state().specs().keys().forEach(key -> deploys.change(new Change.RemoveSpec(key)));
+        assertThat(afterCollection(LATER)).isEmpty();
     }
 }

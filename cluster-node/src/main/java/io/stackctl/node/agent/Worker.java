@@ -125,6 +125,10 @@ public final class Worker implements AutoCloseable {
         return tools.volumes();
     }
 
+    Contents contents() {
+        return tools.contents();
+    }
+
     Images images() {
         return tools.images();
     }

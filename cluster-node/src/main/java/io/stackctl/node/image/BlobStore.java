@@ -4,7 +4,9 @@ import io.stackctl.node.image.BlobRefusal.Kind;
 import io.stackctl.node.store.DurableFiles;
 import io.stackctl.wire.BlobChunks;
 import io.stackctl.wire.ImageConfig;
+import java.io.BufferedInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileStore;
@@ -155,6 +157,26 @@ public final class BlobStore {
         return true;
     }
 
+    /** Opens a complete blob, without verifying it. */
+    public InputStream open(String digest) throws IOException {
+        return new BufferedInputStream(Files.newInputStream(file(digest)));
+    }
+
+    /** Deletes every other blob at once, unless it is being written. For a store that is only a cache. */
+    public synchronized void retain(Set<String> needed) throws IOException {
+        unrecorded = 0;
+        if (Files.isDirectory(directory)) {
+            try (var files = Files.list(directory)) {
+                for (var file : files.toList()) {
+                    var digest = name(file).replace(PARTIAL, "");
+                    if (!needed.contains(digest) && !writers.containsKey(digest)) {
+                        Files.deleteIfExists(file);
+                    }
+                }
+            }
+        }
+    }
+
     /** Returns the files that {@link #collect} would delete, given the digests of all recorded images. */
     public synchronized List<Path> garbage(Set<String> needed) throws IOException {
         recorded.addAll(needed);
@@ -220,7 +242,8 @@ public final class BlobStore {
         DurableFiles.syncFolder(directory);
     }
 
-    void discard(String digest) throws IOException {
+    /** Deletes an unfinished blob. */
+    public void discard(String digest) throws IOException {
         Files.deleteIfExists(partial(digest));
     }
 

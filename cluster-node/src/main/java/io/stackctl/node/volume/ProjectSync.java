@@ -6,7 +6,9 @@ import io.stackctl.spec.archive.ArchiveEntry;
 import io.stackctl.spec.archive.InvalidArchive;
 import io.stackctl.spec.archive.Manifest;
 import io.stackctl.wire.ArchiveCodec;
+import io.stackctl.wire.StoredArchive;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,8 +32,14 @@ public final class ProjectSync {
         this.owner = owner;
     }
 
-    /** Idempotent. After an interruption, a sync to this or any other version completes the work. */
+    /** For an archive that contains its files. */
     public static void apply(VolumeWriter volume, byte[] archive, Owner owner) throws IOException, InvalidArchive {
+        apply(volume, archive, StoredArchive.Layers.NONE, owner);
+    }
+
+    /** Idempotent. After an interruption, a sync to this or any other version completes the work. */
+    public static void apply(VolumeWriter volume, byte[] archive, StoredArchive.Layers layers, Owner owner)
+            throws IOException, InvalidArchive {
         var manifest = Manifest.read(archive);
         if (!(manifest.entries().getFirst() instanceof ArchiveEntry.Directory root)) {
             throw new InvalidArchive("it is not a directory");
@@ -50,7 +58,7 @@ public final class ProjectSync {
             var begun = journal.begin(manifest, owner);
             var sync = new ProjectSync(volume, earlier, owner);
             sync.deleteObsolete(wanted);
-            ArchiveCodec.unpack(archive, sync::update);
+            ArchiveCodec.unpack(archive, layers, sync::update);
             journal.commit(begun);
         }
     }
@@ -95,7 +103,7 @@ public final class ProjectSync {
         return false;
     }
 
-    private void update(ArchiveEntry entry, byte[] content) throws IOException {
+    private void update(ArchiveEntry entry, InputStream content) throws IOException {
         if (isReserved(entry.path())) {
             return;
         }
@@ -109,7 +117,7 @@ public final class ProjectSync {
         updateAttributes(entry);
     }
 
-    private void write(ArchiveEntry entry, byte[] content) throws IOException {
+    private void write(ArchiveEntry entry, InputStream content) throws IOException {
         var name = VolumeWriter.name(entry.path());
         try (var directory = volume.directory(VolumeWriter.parent(entry.path()), true)) {
             if (directory.holds(name, entry)) {
@@ -127,10 +135,14 @@ public final class ProjectSync {
         }
     }
 
-    private static void create(Path path, ArchiveEntry entry, byte[] content) throws IOException {
+    private static void create(Path path, ArchiveEntry entry, InputStream content) throws IOException {
         switch (entry) {
             case ArchiveEntry.Directory _ -> Files.createDirectory(path);
-            case ArchiveEntry.Regular _ -> Files.write(path, content, StandardOpenOption.CREATE_NEW);
+            case ArchiveEntry.Regular _ -> {
+                try (var file = Files.newOutputStream(path, StandardOpenOption.CREATE_NEW)) {
+                    content.transferTo(file);
+                }
+            }
             case ArchiveEntry.Link link -> Files.createSymbolicLink(path, Path.of(link.target()));
         }
     }

@@ -99,7 +99,12 @@ public final class VolumeWriter {
     static void put(PinnedFile directory, String name, Owner owner, int mode, Content content) throws IOException {
         var unfinished = directory.entry(UNFINISHED);
         Files.deleteIfExists(unfinished);
-        content.create(unfinished);
+        try {
+            content.create(unfinished);
+        } catch (IOException failure) {
+            Files.deleteIfExists(unfinished);
+            throw failure;
+        }
         try (var file = directory.child(UNFINISHED).orElseThrow(() -> new IOException(name + " was removed"))) {
             file.setOwner(owner);
             file.setMode(mode);

@@ -4,6 +4,7 @@ import io.stackctl.spec.ContainerSpec;
 import io.stackctl.spec.ContentVersion;
 import io.stackctl.spec.FileReference;
 import io.stackctl.spec.MountSpec;
+import io.stackctl.spec.StoredReference;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -34,7 +35,39 @@ public final class ArchiveConfigs {
     /** The log format of the first version that writes archives to volumes, and mounts their subpaths on every engine. */
     public static final int SYNC_FORMAT = 8;
 
+    /** The name of the stored images that hold the contents of large archives. They need {@link #SYNC_FORMAT}. */
+    public static final String IMAGE_NAME = "stackctl-project-files:latest";
+
+    private static final String IMAGE_PREFIX = StoredReference.PREFIX + IMAGE_NAME + "@sha256:";
+    private static final String STORED_SUFFIX = "-stored";
+
     private ArchiveConfigs() {}
+
+    /** The version of an archive whose contents are the stored image with this ID. Specs thereby name the image. */
+    public static ContentVersion storedVersion(String imageId) {
+        return new ContentVersion(imageId + STORED_SUFFIX).templated(Optional.of(DRIVER));
+    }
+
+    /** Returns the reference of the stored image with the archive's contents; empty for any other config. */
+    public static Optional<String> storedImage(FileReference config) {
+        return config.version()
+                .map(ContentVersion::value)
+                .filter(value -> value.endsWith(STORED_SUFFIX) && value.startsWith(DRIVER + ":"))
+                .map(value ->
+                        IMAGE_PREFIX + value.substring(DRIVER.length() + 1, value.length() - STORED_SUFFIX.length()));
+    }
+
+    public static List<String> storedImages(ContainerSpec container) {
+        return container.configs().stream()
+                .flatMap(config -> storedImage(config).stream())
+                .distinct()
+                .toList();
+    }
+
+    /** Whether the stored image holds an archive's contents, and is not for an engine. */
+    public static boolean holdsFiles(String reference) {
+        return reference.startsWith(IMAGE_PREFIX);
+    }
 
     public static boolean isArchive(ContentVersion version) {
         return version.templating().equals(Optional.of(DRIVER));

@@ -24,6 +24,14 @@ public record Manifest(List<ArchiveEntry> entries) {
         entries = List.copyOf(entries);
     }
 
+    /** The regular files, in the order of their contents. */
+    public List<ArchiveEntry.Regular> files() {
+        return entries.stream()
+                .filter(ArchiveEntry.Regular.class::isInstance)
+                .map(ArchiveEntry.Regular.class::cast)
+                .toList();
+    }
+
     public String text() {
         var text = new StringBuilder(HEADER).append('\n');
         for (var entry : entries) {
@@ -98,8 +106,8 @@ public record Manifest(List<ArchiveEntry> entries) {
                 }
             }
         }
-        if (bytes > ArchiveLimits.UNPACKED_BYTES) {
-            throw new InvalidArchive("its files are larger than " + (ArchiveLimits.UNPACKED_BYTES >> 20) + " MiB");
+        if (bytes > ArchiveLimits.STORED_BYTES) {
+            throw new InvalidArchive("its files are larger than " + (ArchiveLimits.STORED_BYTES >> 20) + " MiB");
         }
         var manifest = new Manifest(entries);
         // Each manifest has one spelling, so the length of its text locates the contents.

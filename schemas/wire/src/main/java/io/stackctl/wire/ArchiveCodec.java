@@ -3,12 +3,14 @@ package io.stackctl.wire;
 import io.stackctl.spec.ContentVersion;
 import io.stackctl.spec.archive.ArchiveConfigs;
 import io.stackctl.spec.archive.ArchiveEntry;
+import io.stackctl.spec.archive.ArchiveLimits;
 import io.stackctl.spec.archive.InvalidArchive;
 import io.stackctl.spec.archive.Manifest;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -19,14 +21,14 @@ import java.util.Optional;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
 
-/** Encodes an archive of project files: its {@link Manifest}, then the contents of its regular files as one zlib stream. */
+/** Encodes an archive of project files: its {@link Manifest}, then the contents of its regular files as one zlib stream or as a {@link StoredArchive}. */
 public final class ArchiveCodec {
     private ArchiveCodec() {}
 
     /** Receives the entries of an archive in order. */
     public interface Visitor {
-        /** {@code content} is empty unless the entry is a regular file, and has been verified. */
-        void visit(ArchiveEntry entry, byte[] content) throws IOException;
+        /** {@code content} is empty unless the entry is a regular file. If it is damaged, reading it fails before its end. */
+        void visit(ArchiveEntry entry, InputStream content) throws IOException;
     }
 
     /** {@code contents} are those of the manifest's regular files, in the same order. */
@@ -43,34 +45,43 @@ public final class ArchiveCodec {
         return archive.toByteArray();
     }
 
-    /** Checks the whole manifest before it visits the first entry. */
+    /** Unpacks an archive that contains its files. */
     public static Manifest unpack(byte[] archive, Visitor visitor) throws InvalidArchive, IOException {
+        return unpack(archive, StoredArchive.Layers.NONE, visitor);
+    }
+
+    /** Checks the whole manifest before it visits the first entry. */
+    public static Manifest unpack(byte[] archive, StoredArchive.Layers layers, Visitor visitor)
+            throws InvalidArchive, IOException {
         var manifest = Manifest.read(archive);
-        int start = manifest.text().length();
-        try (var body = new InflaterInputStream(new ByteArrayInputStream(archive, start, archive.length - start))) {
+        var stored = StoredArchive.read(manifest, archive);
+        try (var body = stored.isPresent() ? stored.get().open(layers) : inflated(manifest, archive)) {
             for (var entry : manifest.entries()) {
-                visitor.visit(entry, entry instanceof ArchiveEntry.Regular file ? content(body, file) : new byte[0]);
+                var content = entry instanceof ArchiveEntry.Regular file
+                        ? new VerifiedContent(body, file)
+                        : InputStream.nullInputStream();
+                visitor.visit(entry, content);
+                content.transferTo(OutputStream.nullOutputStream());
             }
+        } catch (VerifiedContent.Mismatch damaged) {
+            throw new InvalidArchive(String.valueOf(damaged.getMessage()));
         }
         return manifest;
     }
 
-    private static byte[] content(InputStream body, ArchiveEntry.Regular file) throws InvalidArchive {
-        try {
-            var content = body.readNBytes(file.size());
-            if (content.length == file.size() && digest(content).equals(file.digest())) {
-                return content;
-            }
-        } catch (IOException _) {
-            // The stream is in memory, so the data is at fault.
+    private static InputStream inflated(Manifest manifest, byte[] archive) throws InvalidArchive {
+        if (manifest.files().stream().mapToLong(ArchiveEntry.Regular::size).sum() > ArchiveLimits.UNPACKED_BYTES) {
+            throw new InvalidArchive("its files are larger than " + (ArchiveLimits.UNPACKED_BYTES >> 20) + " MiB");
         }
-        throw new InvalidArchive("the content of " + file.path() + " is damaged");
+        int start = manifest.text().length();
+        return new InflaterInputStream(new ByteArrayInputStream(archive, start, archive.length - start));
     }
 
-    /** Verifies an archive and returns its version. */
+    /** Verifies an archive and returns its version. Only nodes verify the contents of a {@link StoredArchive}. */
     public static ContentVersion verify(byte[] archive) throws InvalidArchive {
+        var stored = StoredArchive.read(Manifest.read(archive), archive);
         try {
-            return version(unpack(archive, (_, _) -> {}));
+            return stored.isPresent() ? stored.get().version() : version(unpack(archive, (_, _) -> {}));
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);
         }

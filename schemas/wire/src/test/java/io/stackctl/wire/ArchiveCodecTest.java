@@ -27,7 +27,7 @@ class ArchiveCodecTest {
 
         var read = ArchiveCodec.unpack(
                 ArchiveCodec.pack(MANIFEST, List.of(CONTENT)),
-                (_, content) -> contents.add(new String(content, StandardCharsets.UTF_8)));
+                (_, content) -> contents.add(new String(content.readAllBytes(), StandardCharsets.UTF_8)));
 
         assertThat(read).isEqualTo(MANIFEST);
         assertThat(contents).containsExactly("", "hello", "");
@@ -70,7 +70,8 @@ class ArchiveCodecTest {
         "directory ./a 4755, damaged",
         "directory ./%0000 755, damaged",
         "directory ./%00 755, damaged",
-        "file ./a 644 999999999 2cf24dba5fb0a30e26e83b2ac5b9e29e1b161e5c1fa7425e73043362938b9824, larger than 64 MiB"
+        "file ./a 644 999999999 2cf24dba5fb0a30e26e83b2ac5b9e29e1b161e5c1fa7425e73043362938b9824, larger than 256 MiB",
+        "file ./a 644 99999999 2cf24dba5fb0a30e26e83b2ac5b9e29e1b161e5c1fa7425e73043362938b9824, larger than 64 MiB"
     })
     void anUnsafeManifestIsRejectedBeforeAnyEntryIsVisited(String lines, String reason) {
         var archive = ("stackctl-archive 1\ndirectory . 755\n" + lines.replace(';', '\n') + "\n\n")

@@ -1,24 +1,52 @@
 package io.stackctl.node.agent.task;
 
 import io.stackctl.cluster.Bytes;
+import io.stackctl.node.image.BlobStore;
 import io.stackctl.spec.Immutable;
+import io.stackctl.spec.archive.ArchiveConfigs;
+import io.stackctl.spec.archive.InvalidArchive;
+import io.stackctl.spec.archive.Manifest;
+import io.stackctl.view.AssignedFile;
 import io.stackctl.view.AssignedFile.ContentKey;
 import io.stackctl.view.NodePicture;
+import io.stackctl.wire.StoredArchive;
+import java.io.IOException;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Holds the secrets and configs of this node's tasks. They are kept in memory and never written to disk. */
 public final class Contents {
+    private static final Logger LOG = LoggerFactory.getLogger(Contents.class);
+
     private volatile SortedMap<ContentKey, Bytes> known = Immutable.emptyMap();
 
     private final ProjectVolumes volumes = new ProjectVolumes();
 
+    private volatile Optional<BlobStore> downloads = Optional.empty();
+
+    /** The large archives whose layers were last retained; empty before the first time. */
+    private Optional<Set<ContentKey>> retained = Optional.empty();
+
     /** The one exception: a project's files in a writable directory are written to its volume. */
     ProjectVolumes volumes() {
         return volumes;
+    }
+
+    /** Sets where the encrypted layers of large project files are downloaded to. */
+    public void keepLayersIn(BlobStore store) {
+        downloads = Optional.of(store);
+    }
+
+    StoredArchive.Layers layers() {
+        return downloads.<StoredArchive.Layers>map(store -> store::open).orElse(StoredArchive.Layers.NONE);
     }
 
     Optional<Bytes> find(ContentKey key) {
@@ -34,5 +62,30 @@ public final class Contents {
         picture.tasks().values().forEach(task -> task.files().forEach(file -> named.add(file.content())));
         all.keySet().retainAll(named);
         known = Immutable.sorted((Map<ContentKey, Bytes>) all);
+        downloads.ifPresent(store -> dropUnusedLayers(picture, store));
+    }
+
+    private void dropUnusedLayers(NodePicture picture, BlobStore store) {
+        var large = picture.tasks().values().stream()
+                .flatMap(task -> task.files().stream())
+                .filter(file -> ArchiveConfigs.storedImage(file.reference()).isPresent())
+                .map(AssignedFile::content)
+                .collect(Collectors.toSet());
+        // After a restart, the layers that tasks need are unknown until the contents have arrived again.
+        if (retained.equals(Optional.of(large)) || !known.keySet().containsAll(large)) {
+            return;
+        }
+        retained = Optional.of(large);
+        try {
+            var needed = new HashSet<String>();
+            for (var key : large) {
+                var archive = find(key).orElseThrow().toArray();
+                StoredArchive.read(Manifest.read(archive), archive)
+                        .ifPresent(stored -> needed.addAll(stored.image().layers()));
+            }
+            store.retain(needed);
+        } catch (IOException | InvalidArchive failure) {
+            LOG.warn("cannot remove unused project files: {}", failure.toString());
+        }
     }
 }

@@ -14,10 +14,12 @@ import io.stackctl.spec.ContainerSpec.PullPolicy;
 import io.stackctl.spec.NetworkAttachment;
 import io.stackctl.spec.SharedNamespaces;
 import io.stackctl.spec.StoredReference;
+import io.stackctl.spec.archive.ArchiveConfigs;
 import io.stackctl.view.AssignedFile;
 import io.stackctl.view.NetworkAssignment;
 import io.stackctl.view.TaskAssignment;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +30,8 @@ final class Preparation {
     private final Runnable signal;
     private Optional<Images.Pull> pull = Optional.empty();
     private boolean pulled;
+
+    private final Map<String, Images.Pull> downloads = new HashMap<>();
     /** Whether {@link #pull} falls back on the local image, so that its success proves no access to the registry. */
     private boolean renewing;
 
@@ -66,6 +70,9 @@ final class Preparation {
         if (!imageReady(task, policy)) {
             return new Progress.Waits("pulling image " + container.image());
         }
+        if (!largeFilesReady(task)) {
+            return new Progress.Waits("downloading the project's files");
+        }
         boolean early = task.desired() == Desired.READY
                 && !SharedNamespaces.of(task.spec()).isEmpty();
         var modes = tools.namespaces().modes(tools.runtime(), task);
@@ -76,7 +83,13 @@ final class Preparation {
         var files = owners(tools, task).of(task.files());
         var template = new TaskTemplate(task, tools.owner().node(), tools.runtime()::describe);
         var contents = new TaskFiles(task, template, tools.contents()::find);
-        var placed = tools.files().place(task.key().task().value(), files, resolvConf, contents::content);
+        var placed = tools.files()
+                .place(
+                        task.key().task().value(),
+                        files,
+                        resolvConf,
+                        contents::content,
+                        tools.contents().layers());
         return switch (placed) {
             case Placed.Missing(var file) -> new Progress.Waits("waiting for the content of " + describe(file));
             case Placed.Ready(var binds) -> new Progress.Made(create(task, networks, binds, template, modes.get()));
@@ -115,6 +128,24 @@ final class Preparation {
             case CONFIG -> "config ";
         };
         return kind + file.reference().name();
+    }
+
+    private boolean largeFilesReady(TaskAssignment task) throws RuntimeFailure {
+        for (var reference : ArchiveConfigs.storedImages(task.spec().container())) {
+            var download = downloads.computeIfAbsent(reference, _ -> {
+                var started = tools.images().pull(reference, Optional.empty());
+                started.whenDone(signal);
+                return started;
+            });
+            if (!download.done()) {
+                return false;
+            }
+            // A failed download is not kept, so that the next attempt starts another.
+            downloads.remove(reference);
+            download.check();
+            downloads.put(reference, download);
+        }
+        return true;
     }
 
     private boolean imageReady(TaskAssignment task, PullPolicy policy) throws RuntimeFailure {

@@ -166,7 +166,7 @@ final class ProjectVolumes {
             var reference = file.reference();
             var owner = new PinnedFile.Owner(
                     Integer.parseUnsignedInt(reference.uid()), Integer.parseUnsignedInt(reference.gid()));
-            ProjectSync.apply(volume, content.toArray(), owner);
+            ProjectSync.apply(volume, content.toArray(), tools.contents().layers(), owner);
         });
     }
 

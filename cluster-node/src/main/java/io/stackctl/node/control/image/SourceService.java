@@ -12,6 +12,7 @@ import io.stackctl.node.trust.Caller;
 import io.stackctl.plan.ImageCatalog;
 import io.stackctl.schedule.ImageVariants;
 import io.stackctl.spec.StoredReference;
+import io.stackctl.spec.archive.ArchiveConfigs;
 import io.stackctl.wire.ImageCodec;
 import io.stackctl.wire.proto.BlobChunk;
 import io.stackctl.wire.proto.ImageNamesMessage;
@@ -55,7 +56,7 @@ final class SourceService extends ImageSourceGrpc.ImageSourceImplBase {
                     .noneMatch(blob -> blob.digest().equals(digest))) {
                 throw BlobErrors.invalid("the image has no layer " + digest);
             }
-            requireCopy(digest);
+            requireCopy(digest, request.getImage().getReference());
         });
     }
 
@@ -74,7 +75,8 @@ final class SourceService extends ImageSourceGrpc.ImageSourceImplBase {
     }
 
     /** A new leader may not have every blob yet. */
-    private void requireCopy(String digest) throws StatusException, IOException, InterruptedException {
+    private void requireCopy(String digest, String reference)
+            throws StatusException, IOException, InterruptedException {
         if (store.size(digest).isPresent()) {
             return;
         }
@@ -89,7 +91,7 @@ final class SourceService extends ImageSourceGrpc.ImageSourceImplBase {
         if (!BlobSurvey.missing(disks, List.of(digest)).isEmpty()) {
             if (disks.size() >= survey.managers().count()) {
                 throw Replies.notFound("no manager has its layers, which backups do not include; upload it again"
-                        + " with stackctl image push or stackctl deploy --build");
+                        + " with " + ImageCatalog.uploadCommand(reference));
             }
             throw Status.UNAVAILABLE
                     .withDescription("none of the responding managers has its layers")
@@ -111,6 +113,9 @@ final class SourceService extends ImageSourceGrpc.ImageSourceImplBase {
                 .orElseThrow(() -> Replies.notFound("no task on this node uses the image"));
         var image = ImageCatalog.any(state, request.getReference())
                 .orElseThrow(() -> Replies.notFound("it is not stored in the cluster"));
+        if (ArchiveConfigs.holdsFiles(image.reference())) {
+            return image.variants().getFirst();
+        }
         var platform = node.description().platform();
         return ImageVariants.best(image, platform)
                 .orElseThrow(() ->
@@ -123,6 +128,6 @@ final class SourceService extends ImageSourceGrpc.ImageSourceImplBase {
                 .values()
                 .filter(task -> task.node().equals(here))
                 .flatMap(task -> state.specs().get(task.spec()).stream())
-                .anyMatch(spec -> spec.container().image().equals(reference));
+                .anyMatch(spec -> ImageCatalog.references(spec).contains(reference));
     }
 }

@@ -6,6 +6,7 @@ import io.stackctl.node.docker.RegistryLimits;
 import io.stackctl.node.docker.RegistryLogin;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.spec.StoredReference;
+import io.stackctl.spec.archive.ArchiveConfigs;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -39,6 +40,8 @@ public final class Images {
         throw new RuntimeFailure(RuntimeFailure.Kind.REFUSED, "this node cannot load images");
     };
 
+    private volatile Loader fileLoader = loader;
+
     public Images(ContainerRuntime runtime) {
         this.runtime = runtime;
     }
@@ -51,6 +54,11 @@ public final class Images {
     /** Sets the source of stored images, which needs the agent's connection. */
     public void loadWith(Loader stored) {
         loader = stored;
+    }
+
+    /** Sets the source of large project files, which are stored as images. */
+    public void loadFilesWith(Loader stored) {
+        fileLoader = stored;
     }
 
     /**
@@ -147,7 +155,7 @@ public final class Images {
             try {
                 var stored = StoredReference.parse(wanted.reference());
                 if (stored.isPresent()) {
-                    loader.load(stored.get());
+                    (ArchiveConfigs.holdsFiles(wanted.reference()) ? fileLoader : loader).load(stored.get());
                 } else {
                     runtime.pull(wanted.reference(), wanted.login());
                 }
@@ -180,6 +188,9 @@ public final class Images {
     }
 
     private static String told(Wanted wanted, RuntimeFailure wrong) {
+        if (ArchiveConfigs.holdsFiles(wanted.reference())) {
+            return "cannot download the upload of a bound path: " + wrong.text();
+        }
         var text = "cannot pull image " + wanted.reference() + ": " + wrong.text();
         return wrong.kind() == RuntimeFailure.Kind.LOGIN
                 ? text + "; "

@@ -9,6 +9,7 @@ import io.stackctl.spec.archive.InvalidArchive;
 import io.stackctl.view.AssignedFile;
 import io.stackctl.view.AssignedFile.Kind;
 import io.stackctl.view.TaskAssignment;
+import io.stackctl.wire.StoredArchive;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -79,22 +80,38 @@ public final class SecretFiles {
         record Missing(AssignedFile file) implements Placed {}
     }
 
+    /** For a task without large project files. */
+    public Placed place(String task, List<AssignedFile> files, Optional<String> resolvConf, Source contents)
+            throws RuntimeFailure {
+        return place(task, files, resolvConf, contents, StoredArchive.Layers.NONE);
+    }
+
     /**
      * Creates the task's missing files.
      *
      * @param resolvConf the resolv.conf of a container that uses the node's DNS server
      * @throws RuntimeFailure if a user or group ID is not numeric, or the file system is full
      */
-    public Placed place(String task, List<AssignedFile> files, Optional<String> resolvConf, Source contents)
+    public Placed place(
+            String task,
+            List<AssignedFile> files,
+            Optional<String> resolvConf,
+            Source contents,
+            StoredArchive.Layers layers)
             throws RuntimeFailure {
         try {
-            return placed(task, files, resolvConf, contents);
+            return placed(task, files, resolvConf, contents, layers);
         } catch (IOException failure) {
             throw new RuntimeFailure(RuntimeFailure.Kind.BROKEN, "cannot write the task's files: " + failure);
         }
     }
 
-    private Placed placed(String task, List<AssignedFile> files, Optional<String> resolvConf, Source contents)
+    private Placed placed(
+            String task,
+            List<AssignedFile> files,
+            Optional<String> resolvConf,
+            Source contents,
+            StoredArchive.Layers layers)
             throws IOException, RuntimeFailure {
         var folder = root.resolve(task);
         var binds = new ArrayList<FileBind>();
@@ -113,7 +130,7 @@ public final class SecretFiles {
                 if (content.isEmpty()) {
                     return new Placed.Missing(file);
                 }
-                write(place, file.reference(), content.get().toArray());
+                write(place, file.reference(), content.get().toArray(), layers);
             }
             binds.add(new FileBind(path, target(file), !(archive && ArchiveConfigs.isWritable(file.reference()))));
         }
@@ -185,7 +202,8 @@ public final class SecretFiles {
         }
     }
 
-    private void write(Path place, FileReference file, byte[] content) throws IOException, RuntimeFailure {
+    private void write(Path place, FileReference file, byte[] content, StoredArchive.Layers layers)
+            throws IOException, RuntimeFailure {
         int uid = number("uid", file.uid());
         int gid = number("gid", file.gid());
         if (!ArchiveConfigs.isArchive(file)) {
@@ -193,7 +211,7 @@ public final class SecretFiles {
             return;
         }
         try {
-            archives.unpack(content, place, uid, gid);
+            archives.unpack(content, layers, place, uid, gid);
         } catch (InvalidArchive invalid) {
             throw new RuntimeFailure(
                     RuntimeFailure.Kind.REFUSED, "cannot unpack config " + file.name() + ": " + invalid.getMessage());
@@ -216,6 +234,24 @@ public final class SecretFiles {
         Files.setAttribute(unfinished, "unix:gid", gid);
         Files.setAttribute(unfinished, "unix:mode", mode & 07777);
         Files.move(unfinished, path, StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    /** Frees the memory of an ended task's large files. A writable directory stays, because a volume may take over its writes. */
+    public void releaseLarge(TaskAssignment task) throws RuntimeFailure {
+        for (int i = 0; i < task.files().size(); i++) {
+            var file = task.files().get(i).reference();
+            if (ArchiveConfigs.storedImage(file).isEmpty()) {
+                continue;
+            }
+            var place = root.resolve(task.key().task().value()).resolve(Integer.toString(i));
+            try {
+                if (!ArchiveConfigs.isWritable(file) || !Files.isDirectory(UnpackedArchives.content(place))) {
+                    archives.remove(place);
+                }
+            } catch (IOException failure) {
+                throw new RuntimeFailure(RuntimeFailure.Kind.BROKEN, "cannot remove the task's files: " + failure);
+            }
+        }
     }
 
     /** Deletes a task's files. Call only after removing its container, which mounts them. */

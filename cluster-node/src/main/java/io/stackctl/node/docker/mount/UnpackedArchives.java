@@ -3,7 +3,9 @@ package io.stackctl.node.docker.mount;
 import io.stackctl.spec.archive.ArchiveEntry;
 import io.stackctl.spec.archive.InvalidArchive;
 import io.stackctl.wire.ArchiveCodec;
+import io.stackctl.wire.StoredArchive;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
@@ -28,14 +30,15 @@ final class UnpackedArchives {
         return directory.resolve("content");
     }
 
-    void unpack(byte[] archive, Path directory, int uid, int gid) throws IOException, InvalidArchive {
+    void unpack(byte[] archive, StoredArchive.Layers layers, Path directory, int uid, int gid)
+            throws IOException, InvalidArchive {
         remove(directory);
         Files.createDirectory(directory);
         memory.mount(directory);
         var unfinished = directory.resolve("unfinished");
         try {
-            var manifest =
-                    ArchiveCodec.unpack(archive, (entry, content) -> create(path(unfinished, entry), entry, content));
+            var manifest = ArchiveCodec.unpack(
+                    archive, layers, (entry, content) -> create(path(unfinished, entry), entry, content));
             // Children come first, because a directory's mode may forbid changes in it.
             for (var entry : manifest.entries().reversed()) {
                 setOwnerAndMode(path(unfinished, entry), entry, uid, gid);
@@ -50,10 +53,14 @@ final class UnpackedArchives {
         return root.resolve(entry.path()).normalize();
     }
 
-    private static void create(Path path, ArchiveEntry entry, byte[] content) throws IOException {
+    private static void create(Path path, ArchiveEntry entry, InputStream content) throws IOException {
         switch (entry) {
             case ArchiveEntry.Directory _ -> Files.createDirectory(path);
-            case ArchiveEntry.Regular _ -> Files.write(path, content, StandardOpenOption.CREATE_NEW);
+            case ArchiveEntry.Regular _ -> {
+                try (var file = Files.newOutputStream(path, StandardOpenOption.CREATE_NEW)) {
+                    content.transferTo(file);
+                }
+            }
             case ArchiveEntry.Link link -> Files.createSymbolicLink(path, Path.of(link.target()));
         }
     }

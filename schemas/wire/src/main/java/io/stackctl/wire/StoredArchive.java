@@ -1,0 +1,199 @@
+package io.stackctl.wire;
+
+import io.stackctl.spec.ContentVersion;
+import io.stackctl.spec.Platform;
+import io.stackctl.spec.archive.ArchiveConfigs;
+import io.stackctl.spec.archive.ArchiveEntry;
+import io.stackctl.spec.archive.InvalidArchive;
+import io.stackctl.spec.archive.Manifest;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.security.DigestOutputStream;
+import java.security.GeneralSecurityException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import javax.crypto.Cipher;
+import javax.crypto.spec.ChaCha20ParameterSpec;
+import javax.crypto.spec.SecretKeySpec;
+
+/**
+ * An archive whose contents are the layers of a stored image. Its config holds the manifest, followed by the image's config.
+ *
+ * <p>The image store does not encrypt, so each layer is encrypted with ChaCha20. The key is derived from the digests of the layer's files,
+ * which only the manifest has. Layers are not compressed, so that every client produces the same bytes: an upload can then resume, skip
+ * unchanged layers, and repair a restored cluster, and a key never encrypts two different texts. The manifest's digests authenticate the files.
+ */
+public final class StoredArchive {
+    /** A file of this size is a layer of its own, so that a change elsewhere does not send it again. Keeps the layers below their limit. */
+    private static final int OWN_LAYER_BYTES = 4 << 20;
+
+    private static final Platform PLATFORM = new Platform("any", "any");
+    private static final int NONCE_BYTES = 12;
+
+    private final Manifest manifest;
+    private final List<List<ArchiveEntry.Regular>> groups;
+    private final List<String> layers;
+
+    /** Opens encrypted layers. */
+    public interface Layers {
+        Layers NONE = digest -> {
+            throw new IOException("layer " + digest + " is not on this node");
+        };
+
+        InputStream open(String digest) throws IOException;
+    }
+
+    /** Opens the files of a manifest on the client. */
+    public interface Sources {
+        InputStream open(ArchiveEntry.Regular file) throws IOException;
+    }
+
+    private StoredArchive(Manifest manifest, List<String> layers) {
+        this.manifest = manifest;
+        this.groups = groups(manifest);
+        this.layers = List.copyOf(layers);
+    }
+
+    /** Reads every file once, and fails if one no longer matches the manifest. */
+    public static StoredArchive of(Manifest manifest, Sources sources) throws IOException {
+        var layers = new ArrayList<String>();
+        for (var files : groups(manifest)) {
+            var hash = ImageConfig.newDigest();
+            try (var layer = encrypted(files, sources);
+                    var sink = new DigestOutputStream(OutputStream.nullOutputStream(), hash)) {
+                layer.transferTo(sink);
+            }
+            layers.add(HexFormat.of().formatHex(hash.digest()));
+        }
+        return new StoredArchive(manifest, layers);
+    }
+
+    /** Returns empty if the archive contains its files. A zlib stream cannot start with a brace. */
+    public static Optional<StoredArchive> read(Manifest manifest, byte[] archive) throws InvalidArchive {
+        int start = manifest.text().length();
+        if (start == archive.length || archive[start] != '{') {
+            return Optional.empty();
+        }
+        var json = Arrays.copyOfRange(archive, start, archive.length);
+        try {
+            var stored = new StoredArchive(manifest, ImageConfig.parse(json).layers());
+            if (stored.layers.size() == stored.groups.size() && Arrays.equals(stored.json(), json)) {
+                return Optional.of(stored);
+            }
+        } catch (DecodeException _) {
+            // Reported below.
+        }
+        throw new InvalidArchive("its list of layers is damaged");
+    }
+
+    private static List<List<ArchiveEntry.Regular>> groups(Manifest manifest) {
+        var groups = new ArrayList<List<ArchiveEntry.Regular>>();
+        boolean open = false;
+        for (var file : manifest.files()) {
+            if (file.size() > 0) {
+                if (!open || file.size() >= OWN_LAYER_BYTES) {
+                    groups.add(new ArrayList<>());
+                }
+                groups.getLast().add(file);
+                open = file.size() < OWN_LAYER_BYTES;
+            }
+        }
+        return groups;
+    }
+
+    /** The content of the cluster's config. */
+    public byte[] content() {
+        return (manifest.text() + new String(json(), StandardCharsets.US_ASCII)).getBytes(StandardCharsets.US_ASCII);
+    }
+
+    public ContentVersion version() {
+        return ArchiveConfigs.storedVersion(image().digest());
+    }
+
+    public ImageConfig image() {
+        return new ImageConfig(ImageConfig.digestOf(json()), PLATFORM, layers);
+    }
+
+    /** The image's config. It includes the manifest's digest, so that the image's ID covers names and modes too. */
+    public byte[] json() {
+        return "{\"os\":\"%s\",\"architecture\":\"%s\",\"manifest\":\"%s\",\"rootfs\":{\"diff_ids\":[%s]}}"
+                .formatted(
+                        PLATFORM.os(),
+                        PLATFORM.architecture(),
+                        ImageConfig.digestOf(manifest.text().getBytes(StandardCharsets.US_ASCII)),
+                        layers.stream()
+                                .map(layer -> '"' + ImageConfig.ALGORITHM + layer + '"')
+                                .collect(Collectors.joining(",")))
+                .getBytes(StandardCharsets.US_ASCII);
+    }
+
+    /** The size of the layer at this position. */
+    public long size(int layer) {
+        return groups.get(layer).stream().mapToLong(ArchiveEntry.Regular::size).sum();
+    }
+
+    /** Produces the layer at this position from the client's files. */
+    public InputStream layer(int layer, Sources sources) {
+        return encrypted(groups.get(layer), sources);
+    }
+
+    /** Returns the contents of all files, in the order of the manifest. */
+    InputStream open(Layers stored) {
+        return new JoinedStreams(layers.size(), index -> ciphered(groups.get(index), stored.open(layers.get(index))));
+    }
+
+    private static InputStream encrypted(List<ArchiveEntry.Regular> files, Sources sources) {
+        return ciphered(
+                files,
+                new JoinedStreams(
+                        files.size(), index -> new VerifiedContent(sources.open(files.get(index)), files.get(index))));
+    }
+
+    /** Encryption and decryption are the same operation. */
+    private static InputStream ciphered(List<ArchiveEntry.Regular> files, InputStream source) {
+        var cipher = cipher(files);
+        return new FilterInputStream(source) {
+            @Override
+            public int read() throws IOException {
+                var one = new byte[1];
+                return readNBytes(one, 0, 1) == 0 ? -1 : Byte.toUnsignedInt(one[0]);
+            }
+
+            @Override
+            @SuppressWarnings("ThreadPriorityCheck")
+            public int read(byte[] bytes, int offset, int length) throws IOException {
+                // Virtual threads are not preempted, and reading a file does not yield.
+                Thread.yield();
+                int count = source.read(bytes, offset, length);
+                try {
+                    return count > 0 ? cipher.update(bytes, offset, count, bytes, offset) : count;
+                } catch (GeneralSecurityException impossible) {
+                    throw new IllegalStateException("a stream cipher's output fits in its input", impossible);
+                }
+            }
+        };
+    }
+
+    private static Cipher cipher(List<ArchiveEntry.Regular> files) {
+        var key = ImageConfig.newDigest();
+        key.update("stackctl layer key\n".getBytes(StandardCharsets.US_ASCII));
+        files.forEach(file -> key.update(file.digest().getBytes(StandardCharsets.US_ASCII)));
+        try {
+            var cipher = Cipher.getInstance("ChaCha20");
+            cipher.init(
+                    Cipher.ENCRYPT_MODE,
+                    new SecretKeySpec(key.digest(), "ChaCha20"),
+                    new ChaCha20ParameterSpec(new byte[NONCE_BYTES], 0));
+            return cipher;
+        } catch (GeneralSecurityException impossible) {
+            throw new IllegalStateException("every Java runtime has ChaCha20", impossible);
+        }
+    }
+}

@@ -1,0 +1,68 @@
+package io.stackctl.wire;
+
+import io.stackctl.spec.archive.ArchiveEntry;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.security.MessageDigest;
+import java.util.HexFormat;
+import java.util.zip.ZipException;
+
+/** Reads one file of an archive from a stream, and fails before the last bytes if they do not match the manifest. */
+final class VerifiedContent extends InputStream {
+    private final InputStream source;
+    private final ArchiveEntry.Regular file;
+    private final MessageDigest hash = ImageConfig.newDigest();
+    private int left;
+    private boolean verified;
+
+    /** Thrown if the content is not that of the manifest. */
+    static final class Mismatch extends IOException {
+        private static final long serialVersionUID = 1;
+
+        Mismatch(ArchiveEntry.Regular file) {
+            super("the content of " + file.path() + " is damaged or has changed");
+        }
+    }
+
+    VerifiedContent(InputStream source, ArchiveEntry.Regular file) {
+        this.source = source;
+        this.file = file;
+        this.left = file.size();
+    }
+
+    @Override
+    public int read() throws IOException {
+        var one = new byte[1];
+        return readNBytes(one, 0, 1) == 0 ? -1 : Byte.toUnsignedInt(one[0]);
+    }
+
+    @Override
+    public int read(byte[] bytes, int offset, int length) throws IOException {
+        int count = left == 0 ? -1 : readSource(bytes, offset, Math.min(length, left));
+        if (count > 0) {
+            hash.update(bytes, offset, count);
+            left -= count;
+        }
+        if ((left == 0 || count < 0) && !verified) {
+            if (left > 0 || !HexFormat.of().formatHex(hash.digest()).equals(file.digest())) {
+                throw new Mismatch(file);
+            }
+            verified = true;
+        }
+        return length == 0 ? 0 : count;
+    }
+
+    private int readSource(byte[] bytes, int offset, int length) throws IOException {
+        try {
+            return source.read(bytes, offset, length);
+        } catch (ZipException | EOFException _) {
+            return -1;
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        source.close();
+    }
+}
