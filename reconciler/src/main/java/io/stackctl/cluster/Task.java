@@ -38,6 +38,9 @@ public record Task(
     /** The start of {@link #waiting} when a node-local volume holds the task back. */
     public static final String VOLUME_WAIT = "waiting for its data: ";
 
+    /** The start of the status error of a task whose container keeps running although its agent tries to stop it. */
+    public static final String STOP_FAILURE = "cannot stop its container: ";
+
     public Task {
         addresses = List.copyOf(addresses);
     }
@@ -158,6 +161,11 @@ public record Task(
         return status.error()
                 .filter(why -> alive() && why.startsWith(VOLUME_WAIT))
                 .or(() -> waiting);
+    }
+
+    /** Returns the error of a task that has not ended because its container cannot be stopped. */
+    public Optional<String> stopFailure() {
+        return status.error().filter(why -> alive() && why.startsWith(STOP_FAILURE));
     }
 
     /** Returns why a node-local volume holds the task back; empty if none does. */

@@ -36,6 +36,11 @@ final class MemoryImages implements EngineImages {
     }
 
     @Override
+    public List<String> tags(String image) {
+        return images.containsKey(image) ? List.of(image) : List.of();
+    }
+
+    @Override
     public List<String> layers(String name) {
         return images.getOrDefault(name, List.of());
     }

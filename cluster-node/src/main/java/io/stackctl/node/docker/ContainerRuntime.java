@@ -9,6 +9,7 @@ import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * The container engine operations needed to run tasks. Calls block and are thread-safe. Containers are identified by ID
@@ -60,6 +61,12 @@ public interface ContainerRuntime extends AutoCloseable {
 
     /** Pulls an image and blocks until it is present. */
     void pull(String reference, Optional<RegistryLogin> login) throws RuntimeFailure;
+
+    /** Like {@link #pull(String, Optional)}, and passes on the engine's progress. An interrupt cancels the pull. */
+    default void pull(String reference, Optional<RegistryLogin> login, Consumer<PullEvent> progress)
+            throws RuntimeFailure {
+        pull(reference, login);
+    }
 
     /**
      * Creates the network unless it already exists as specified. An attachable network gets its cluster name as soon as
@@ -116,6 +123,11 @@ public interface ContainerRuntime extends AutoCloseable {
 
     /** Sends the container's stop signal and kills it after the grace period. Blocks until it has exited. */
     void stop(String container, Duration grace) throws RuntimeFailure;
+
+    /** Takes a container off a network, by the engine's name for it, which frees its address and published ports. */
+    default void disconnect(String container, String network) throws RuntimeFailure {
+        throw new RuntimeFailure(RuntimeFailure.Kind.REFUSED, "this engine cannot disconnect containers");
+    }
 
     /** Resumes a paused container. */
     void unpause(String container) throws RuntimeFailure;

@@ -14,6 +14,9 @@ public interface EngineImages {
     /** Returns the names of all images, with their tags. */
     List<String> names() throws RuntimeFailure;
 
+    /** Returns the tags of an image, as {@code NAME:TAG}; empty if the image does not exist. */
+    List<String> tags(String image) throws RuntimeFailure;
+
     /** Returns the digests of an image's uncompressed layers, from the bottom up; empty if the image does not exist. */
     List<String> layers(String name) throws RuntimeFailure;
 

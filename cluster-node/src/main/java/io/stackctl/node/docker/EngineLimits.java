@@ -6,8 +6,20 @@ import java.time.Duration;
 public final class EngineLimits {
     private EngineLimits() {}
 
-    /** The maximum number of concurrent image pulls. */
+    /** The maximum number of concurrent image pulls, shared fairly between stacks. */
     public static final int PULLS_IN_FLIGHT = 3;
+
+    /** The maximum number of stored images that are loaded concurrently, shared fairly between stacks. */
+    public static final int LOADS_IN_FLIGHT = 3;
+
+    /** The size of one log file of a task whose log is rotated. */
+    public static final int LOG_FILE_MEGABYTES = 20;
+
+    /** The number of log files that such a task keeps. */
+    public static final int LOG_FILES = 5;
+
+    /** How long a stop may take beyond its grace period. Recent engines give up on a killed container after 12 s. */
+    public static final Duration KILL = Duration.ofSeconds(20);
 
     /** The maximum total size of a node's secrets and configs, in bytes. */
     public static final long SECRET_FILES_BYTES = 512L << 20;
@@ -15,10 +27,10 @@ public final class EngineLimits {
     /** The timeout for a mount command. */
     public static final Duration MOUNT_TIMEOUT = Duration.ofSeconds(10);
 
-    /** The maximum number of engine connections. Each call in flight and each event or log stream uses one. */
+    /** The maximum number of engine connections. Each call in flight and each event stream uses one. */
     public static final int CONNECTIONS = 256;
 
-    /** The maximum number of connections for clients that follow engine events, matching the API's capacity. */
+    /** The maximum number of connections in each pool for long calls: clients' events, their logs and usage, and container stops. */
     public static final int FOLLOWERS = 2_048;
 
     /** The timeout for connecting to the engine's socket. */

@@ -22,5 +22,8 @@ public final class RegistryLimits {
     /** How many pairs of image repository and stack a node remembers as permitted. */
     public static final int IMAGE_USERS = 4_096;
 
+    /** How many pulled images a node remembers. It never removes one that it has forgotten. */
+    public static final int PULLED_IMAGES = 10_000;
+
     private RegistryLimits() {}
 }

@@ -26,6 +26,8 @@ public final class RuntimeFailure extends Exception {
         REFUSED,
         /** The registry credentials are missing or were rejected; see {@code RegistryAccess}. */
         LOGIN,
+        /** The engine responds, but the container that it was asked to stop still runs. */
+        UNSTOPPABLE,
         /** The engine failed while handling the request. */
         BROKEN
     }

@@ -75,8 +75,14 @@ public final class AgentLimits {
     /** Delay before the node sweeps for orphaned resources, after a change that leaves nothing behind. */
     public static final Duration SWEEP_LATER = Duration.ofSeconds(10);
 
-    /** Maximum containers being created or started concurrently on one engine. More would slow each one down. */
+    /** Maximum containers being created or started concurrently on one engine. More would slow each one down. Shared fairly between stacks. */
     public static final int STARTS_IN_FLIGHT = 4;
+
+    /** How long a task waits for its turn to be created or started before it reports that. */
+    public static final Duration START_WAIT_REPORT = Duration.ofSeconds(5);
+
+    /** How long after its stop grace period a container that cannot be stopped is abandoned, unless it may write data. */
+    public static final Duration STOP_PATIENCE = Duration.ofSeconds(30);
 
     /** How often an engine call is attempted before the task fails with its error. */
     public static final int ENGINE_TRIES = 5;
@@ -123,7 +129,7 @@ public final class AgentLimits {
      */
     public static final Duration RECONNECT_LONGEST = Duration.ofSeconds(2);
 
-    /** Maximum concurrent client commands in a node's containers. */
+    /** Maximum concurrent client commands in a node's containers, shared fairly between stacks. */
     public static final int COMMANDS = 64;
 
     /** How often a watching client receives the resource usage of the node's tasks. */

@@ -22,7 +22,7 @@ public final class LogLimits {
      */
     public static final int LINE_BYTES_AT_LEAST = 32 << 10;
 
-    /** Maximum concurrent log requests on a node. */
+    /** Maximum concurrent log requests on a node, shared fairly between stacks. */
     public static final int REQUESTS = 64;
 
     /** Maximum queued lines per log request. Container logs are read no faster than the queue drains. */

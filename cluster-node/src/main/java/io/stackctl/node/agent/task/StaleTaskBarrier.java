@@ -4,10 +4,13 @@ import io.stackctl.cluster.TaskKey;
 import io.stackctl.node.agent.thread.Threads;
 import io.stackctl.node.limits.AgentLimits;
 import io.stackctl.node.limits.Limits;
+import io.stackctl.storage.WrittenStorage;
+import io.stackctl.view.TaskAssignment;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -29,6 +32,10 @@ public final class StaleTaskBarrier implements AutoCloseable {
     private final Duration patience;
     private final BooleanSupplier engineAnswers;
     private final TreeSet<TaskKey> ending = new TreeSet<>();
+
+    /** Stale tasks whose container cannot be stopped. Their storage stays reserved after the timeout. */
+    private final Map<TaskKey, TaskAssignment> stuck = new TreeMap<>();
+
     private boolean strangers;
     private Duration allowed = Duration.ZERO;
     private long deadline;
@@ -72,6 +79,34 @@ public final class StaleTaskBarrier implements AutoCloseable {
         if (ending.remove(task)) {
             notifyAll();
         }
+    }
+
+    /** Records that a task's container cannot be stopped. May be called for any task. */
+    synchronized void stuck(TaskAssignment task) {
+        if (ending.contains(task.key())) {
+            stuck.put(task.key(), task);
+        }
+    }
+
+    /** Records that such a container has exited after all. */
+    void unstuck(TaskKey task) {
+        synchronized (this) {
+            if (stuck.remove(task) == null) {
+                return;
+            }
+        }
+        callback().run();
+    }
+
+    /** Returns why this task may not start yet, if there is a reason. */
+    synchronized Optional<String> obstacle(TaskAssignment task) {
+        return stuck.values().stream()
+                .flatMap(stale -> WrittenStorage.of(stale.spec(), stale.slot()).stream()
+                        .filter(storage -> storage.isWrittenBy(task.spec(), task.slot()))
+                        .map(storage -> "waiting for exclusive use of " + storage.description()
+                                + ": the container of task " + stale.key().task() + " cannot be stopped"))
+                .findFirst()
+                .or(this::obstacle);
     }
 
     /** Records that no container unknown to the managers is left. */

@@ -8,6 +8,7 @@ import io.stackctl.node.limits.Limits;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedSet;
 import java.util.concurrent.ExecutionException;
@@ -111,6 +112,7 @@ public final class Sweeper implements AutoCloseable {
         var strangers = containers.stream()
                 .filter(container -> !tasks.contains(container.task()))
                 .toList();
+        var failure = Optional.<RuntimeFailure>empty();
         try (var executor = Executors.newVirtualThreadPerTaskExecutor()) {
             var ends = new ArrayList<Future<?>>();
             for (var stranger : strangers) {
@@ -119,16 +121,25 @@ public final class Sweeper implements AutoCloseable {
             for (var end : ends) {
                 finish(end);
             }
+            tools.staleTasks().swept();
+        } catch (RuntimeFailure ofContainer) {
+            // A container that cannot be stopped must not keep the files and networks of others on the node.
+            failure = Optional.of(ofContainer);
         }
-        tools.staleTasks().swept();
+        goOnUnlessClosed();
         var files = tools.files().tasks();
         var owners = known.get();
         for (var task : files) {
-            if (!owners.contains(task)) {
+            if (!owners.contains(task)
+                    && (failure.isEmpty()
+                            || strangers.stream().noneMatch(left -> left.task().equals(task)))) {
                 tools.files().remove(task);
             }
         }
         tools.networks().sweep();
+        if (failure.isPresent()) {
+            throw failure.get();
+        }
     }
 
     /** An engine call can outlast an interrupt, and this sweeper would see a later worker's containers as unknown. */

@@ -17,6 +17,7 @@ import io.stackctl.node.docker.GatewayRank;
 import io.stackctl.node.docker.Labels;
 import io.stackctl.node.docker.LocalImage;
 import io.stackctl.node.docker.Owner;
+import io.stackctl.node.docker.PullEvent;
 import io.stackctl.node.docker.RegistryImage;
 import io.stackctl.node.docker.RegistryLimits;
 import io.stackctl.node.docker.RegistryLogin;
@@ -55,6 +56,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -65,6 +67,13 @@ public final class DockerRuntime implements ContainerRuntime {
     private static final String LOGIN = "X-Registry-Auth";
 
     private final EngineHttp http;
+
+    /** A log stream holds its connection for as long as the client follows it. */
+    private final EngineHttp forClients;
+
+    /** A stop holds its connection for the whole grace period. */
+    private final EngineHttp forStops;
+
     private final SharedVolumes sharedVolumes;
     private final Owner owner;
     private final EngineNetworks networks;
@@ -74,6 +83,8 @@ public final class DockerRuntime implements ContainerRuntime {
     /** {@code address} is a URI such as {@code unix:///var/run/docker.sock}. Does not contact the engine. */
     public DockerRuntime(URI address, Owner owner) {
         this.http = new EngineHttp(address);
+        this.forClients = http.separatePool(EngineLimits.FOLLOWERS);
+        this.forStops = http.separatePool(EngineLimits.FOLLOWERS);
         this.sharedVolumes = new SharedVolumes(http);
         this.owner = owner;
         this.networks = new EngineNetworks(http, owner);
@@ -129,6 +140,12 @@ public final class DockerRuntime implements ContainerRuntime {
 
     @Override
     public void pull(String reference, Optional<RegistryLogin> login) throws RuntimeFailure {
+        pull(reference, login, _ -> {});
+    }
+
+    @Override
+    public void pull(String reference, Optional<RegistryLogin> login, Consumer<PullEvent> progress)
+            throws RuntimeFailure {
         var image = ImageName.parse(reference);
         var call = EngineCall.post("images", "create")
                 .with("fromImage", image.repository())
@@ -137,20 +154,26 @@ public final class DockerRuntime implements ContainerRuntime {
             call = call.header(LOGIN, login.get().encoded());
         }
         try {
-            pull(call);
+            pull(call, progress);
         } catch (RuntimeFailure failure) {
             throw RegistryAccess.told(failure);
         }
     }
 
-    private void pull(EngineCall call) throws RuntimeFailure {
+    private void pull(EngineCall call, Consumer<PullEvent> events) throws RuntimeFailure {
         try (var response = http.open(call);
                 var progress = EngineHttp.JSON.readerFor(JsonNode.class).<JsonNode>readValues(response.getBody())) {
             while (progress.hasNextValue()) {
-                var error = progress.nextValue().path("error").asString("");
+                var line = progress.nextValue();
+                var error = line.path("error").asString("");
                 if (!error.isEmpty()) {
                     throw new RuntimeFailure(Kind.BROKEN, error);
                 }
+                events.accept(new PullEvent(
+                        line.path("id").asString(""),
+                        line.path("status").asString(""),
+                        line.path("progressDetail").path("current").asLong(0),
+                        line.path("progressDetail").path("total").asLong(0)));
             }
         } catch (JacksonException failure) {
             throw http.lost(failure);
@@ -282,9 +305,16 @@ public final class DockerRuntime implements ContainerRuntime {
 
     @Override
     public void stop(String container, Duration grace) throws RuntimeFailure {
-        http.call(EngineCall.post("containers", container, "stop")
+        forStops.call(EngineCall.post("containers", container, "stop")
                 .with("t", Long.toString(ContainerRequest.seconds(grace)))
-                .within(grace.plus(EngineLimits.CALL)));
+                .within(grace.plus(EngineLimits.KILL)));
+    }
+
+    @Override
+    public void disconnect(String container, String network) throws RuntimeFailure {
+        var body = ContainerRequest.object().put("Container", container).put("Force", true);
+        http.call(
+                EngineCall.post("networks", network, "disconnect").sending(body).within(EngineLimits.KILL));
     }
 
     @Override
@@ -365,12 +395,12 @@ public final class DockerRuntime implements ContainerRuntime {
     public LogStream logs(String container, LogQuery query) throws RuntimeFailure {
         var state = inspect(container)
                 .orElseThrow(() -> new RuntimeFailure(Kind.NOT_FOUND, "No such container: " + container));
-        return new ContainerLogs(http, state).open(query);
+        return new ContainerLogs(forClients, state).open(query);
     }
 
     @Override
     public ContainerOperations uses(String container) {
-        return new EngineContainerOperations(http, container);
+        return new EngineContainerOperations(forClients, container);
     }
 
     @Override
@@ -392,6 +422,8 @@ public final class DockerRuntime implements ContainerRuntime {
 
     @Override
     public void close() {
+        forClients.close();
+        forStops.close();
         http.close();
     }
 }

@@ -21,6 +21,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.exc.JacksonIOException;
 import tools.jackson.databind.JsonNode;
@@ -41,10 +42,10 @@ public final class EngineHttp implements AutoCloseable {
     private final String address;
     private final DockerHttpClient client;
     /** The engine's API versions. Queried again after an outage, because the engine may have been replaced. */
-    private volatile Optional<Offer> offered = Optional.empty();
+    private final AtomicReference<Optional<Offer>> offered;
 
     /** The engine's {@code /info} response, cached until an outage. */
-    private volatile Optional<JsonNode> info = Optional.empty();
+    private final AtomicReference<Optional<JsonNode>> info;
 
     private volatile boolean closed;
 
@@ -57,6 +58,16 @@ public final class EngineHttp implements AutoCloseable {
 
     /** {@code connections} limits concurrent connections; further calls wait for a free connection. */
     public EngineHttp(URI address, int connections) {
+        this(address, connections, new AtomicReference<>(Optional.empty()), new AtomicReference<>(Optional.empty()));
+    }
+
+    private EngineHttp(
+            URI address,
+            int connections,
+            AtomicReference<Optional<Offer>> offered,
+            AtomicReference<Optional<JsonNode>> info) {
+        this.offered = offered;
+        this.info = info;
         this.engine = address;
         this.address = address.toString();
         this.client = new ZerodepDockerHttpClient.Builder()
@@ -64,6 +75,11 @@ public final class EngineHttp implements AutoCloseable {
                 .maxConnections(connections)
                 .connectionTimeout(EngineLimits.CONNECT)
                 .build();
+    }
+
+    /** Returns a client with its own connections, for calls that must not starve this client's. The caller closes it. */
+    public EngineHttp separatePool(int connections) {
+        return new EngineHttp(engine, connections, offered, info);
     }
 
     public URI address() {
@@ -172,17 +188,17 @@ public final class EngineHttp implements AutoCloseable {
 
     /** Returns the cached {@code /info} response. Its counters may be outdated. */
     public JsonNode info() throws RuntimeFailure {
-        var known = info;
+        var known = info.get();
         if (known.isPresent()) {
             return known.get();
         }
         var read = call(EngineCall.get("info").within(EngineLimits.DESCRIBE));
-        info = Optional.of(read);
+        info.set(Optional.of(read));
         return read;
     }
 
     private Offer offer() throws RuntimeFailure {
-        var known = offered;
+        var known = offered.get();
         if (known.isPresent()) {
             return known.get();
         }
@@ -192,7 +208,7 @@ public final class EngineHttp implements AutoCloseable {
             var newest = ApiVersion.parse(version.path("ApiVersion").asString(""));
             var oldest = version.path("MinAPIVersion").asString("");
             var offer = new Offer(oldest.isEmpty() ? ApiVersion.OLDEST : ApiVersion.parse(oldest), newest);
-            offered = Optional.of(offer);
+            offered.set(Optional.of(offer));
             return offer;
         } catch (JacksonException failure) {
             throw lost(failure);
@@ -225,8 +241,8 @@ public final class EngineHttp implements AutoCloseable {
     }
 
     private void forget() {
-        offered = Optional.empty();
-        info = Optional.empty();
+        offered.set(Optional.empty());
+        info.set(Optional.empty());
     }
 
     static Kind kind(int status) {

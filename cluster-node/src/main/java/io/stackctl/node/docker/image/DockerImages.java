@@ -41,6 +41,16 @@ public final class DockerImages implements EngineImages {
     }
 
     @Override
+    public List<String> tags(String image) throws RuntimeFailure {
+        return http.find(EngineCall.get("images", image, "json")).stream()
+                .flatMap(found -> found.path("RepoTags").valueStream())
+                .map(tag -> tag.asString(""))
+                // The containerd image store also lists the names of images that were pulled by digest.
+                .filter(tag -> !tag.contains("@"))
+                .toList();
+    }
+
+    @Override
     public List<String> layers(String name) throws RuntimeFailure {
         var layers = new ArrayList<String>();
         http.find(EngineCall.get("images", name, "json"))
