@@ -18,6 +18,7 @@ import io.stackctl.compose.Reading;
 import io.stackctl.compose.model.ComposeFile;
 import io.stackctl.convert.FileContent;
 import io.stackctl.spec.AnonymousVolumes;
+import io.stackctl.spec.ProjectLifecycle;
 import io.stackctl.spec.StackSpec;
 import io.stackctl.spec.archive.ArchiveConfigs;
 import java.nio.file.Path;
@@ -104,7 +105,7 @@ public final class StackInput {
         nowHonoured.addAll(binds.listing());
         var spec = binds.stack().orElseThrow();
         if (reading == Reading.PROJECT && deployed.keepsWrites()) {
-            spec = keepingAnonymousVolumes(spec);
+            spec = ProjectLifecycle.marked(keepingAnonymousVolumes(spec));
         } else if (reading == Reading.PROJECT
                 && spec.services().stream()
                         .anyMatch(service -> !AnonymousVolumes.declared(service).isEmpty())) {
