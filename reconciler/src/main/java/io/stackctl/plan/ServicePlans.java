@@ -158,8 +158,10 @@ public final class ServicePlans {
         var context = new PlanContext(now, () -> "unused", "", "", Optional.empty());
         var previous = new SpecKey(live.id(), live.previous().orElseThrow());
         var running = state.spec(live);
-        if (!running.mode().equals(state.spec(previous).mode()) && Scaling.only(running, state.spec(previous))) {
-            // The same tasks would fail again, and the replica count would be lost.
+        if (previous.equals(live.spec())
+                || (!running.mode().equals(state.spec(previous).mode())
+                        && Scaling.only(running, state.spec(previous)))) {
+            // The same tasks would fail again, and a changed replica count would be lost.
             return List.of(new Refusal.NoPreviousSpec(live.name()));
         }
         return back(state, live, previous, "", context) instanceof Outcome.Refused(var reasons) ? reasons : List.of();

@@ -1,10 +1,13 @@
 package io.stackctl.e2e;
 
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stackctl.fixtures.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -69,6 +72,36 @@ class SubmittedSpecTest {
                 .isEqualTo("[node.role== manager]");
     }
 
+    /** Image updaters compare the two images to learn whether anything was updated. */
+    @Test
+    void anUpdateThatChangesNothingMakesTheCurrentSpecThePreviousOne() throws IOException {
+        api.post("/services/create", request("node.role == manager"));
+        assertThat(updateImage("app:1")).isEqualTo("app:1 app:1");
+        assertThat(updateImage("app:2")).isEqualTo("app:1 app:2");
+        assertThat(updateImage("app:2")).isEqualTo("app:2 app:2");
+        assertThat(api.get("/services/web").body().has("UpdateStatus")).isFalse();
+
+        updateImage("app:3");
+        daemon.good("service", "update", "--no-resolve-image", "--image", "app:3", "web");
+        daemon.good("service", "rollback", "web");
+        assertThat(api.get("/services/web").body().at(CONTAINER + "/Image").asString())
+                .isEqualTo("app:2");
+    }
+
+    /** Returns the previous and the current image. */
+    private String updateImage(String image) throws IOException {
+        var before = api.get("/services/web").body();
+        var spec = ApiSocket.JSON.readTree(before.path("Spec").toString().replaceAll("app:\\d", image));
+        api.post("/services/web/update?version=" + before.at("/Version/Index"), spec);
+        Await.until(
+                "the update has finished",
+                Duration.ofSeconds(20),
+                () -> !daemon.good("service", "inspect", "web").contains("\"updating\""));
+        var after = api.get("/services/web").body();
+        return after.at("/PreviousSpec/TaskTemplate/ContainerSpec/Image").asString("") + " "
+                + after.at(CONTAINER + "/Image").asString();
+    }
+
     @Test
     void aDnsEntryThatIsNoAddressIsReportedAndNeverReachesClients() throws IOException {
         var file = Files.writeString(folder.resolve("stack.yml"), """
@@ -84,7 +117,11 @@ class SubmittedSpecTest {
         var update =
                 api.post("/services/shop_web/update?version=" + service.at("/Version/Index"), service.path("Spec"));
         assertThat(update.status()).isEqualTo(200);
-        assertThat(api.get("/services/shop_web").body()).isEqualTo(service);
+        var after = api.get("/services/shop_web").body();
+        for (var field : List.of("Version", "UpdatedAt", "Spec", "Endpoint")) {
+            assertThat(after.path(field)).as(field).isEqualTo(service.path(field));
+        }
+        assertThat(after.path("PreviousSpec")).isEqualTo(service.path("Spec"));
         assertThat(daemon.ask("service", "update", "--detach", "--dns-add", "other", "shop_web")
                         .all())
                 .contains("expected an IP address");

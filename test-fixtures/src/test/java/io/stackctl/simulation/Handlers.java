@@ -137,12 +137,21 @@ final class Handlers {
 
     /** {@code start}: also starts a stopped service, as {@code service scale} does. */
     ServiceRequests.Update update(Service live, ServiceSpec spec, boolean start) {
+        return update(live, spec, conduct(true).setStart(start));
+    }
+
+    /** As {@code docker service update} and {@code docker service scale} do. */
+    ServiceRequests.Update dockerUpdate(Service live, ServiceSpec spec) {
+        return update(live, spec, conduct(true).setStart(true).setRecordUnchanged(true));
+    }
+
+    private ServiceRequests.Update update(Service live, ServiceSpec spec, ServiceConductMessage.Builder conduct) {
         var message = UpdateServiceRequest.newBuilder()
                 .setRequestId(id().value())
                 .setServiceId(live.id().value())
                 .setVersion(live.version().value())
                 .setSpec(SpecCodec.toMessage(spec))
-                .setConduct(conduct(true).setStart(start));
+                .setConduct(conduct);
         return RequestReader.read(message.build(), world.leader.asked());
     }
 

@@ -197,7 +197,7 @@ final class Operator {
         if (!(spec.mode() instanceof Mode.Replicated)) {
             return false;
         }
-        var done = handlers.ask(handlers.update(live, spec.withMode(new Mode.Replicated(replicas)), true));
+        var done = handlers.ask(handlers.dockerUpdate(live, spec.withMode(new Mode.Replicated(replicas))));
         done.ifPresent(_ -> model(stack).scaled(live, replicas, !spec.mode().equals(new Mode.Replicated(replicas))));
         return done.isPresent();
     }

@@ -60,6 +60,7 @@ final class ServiceMessages {
                 new SpecVersion(message.getVersion()),
                 resolved.spec(),
                 message.getConduct().getStart(),
+                message.getConduct().getRecordUnchanged(),
                 message.getConduct().getAllowPending(),
                 logins.sealed(List.of(resolved.spec())));
         return new Read<>(request, resolved.unchecked());

@@ -3,6 +3,7 @@ package io.stackctl.node.control.request;
 import io.stackctl.cluster.Answered;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.SealedLogin;
@@ -72,12 +73,14 @@ public final class ServiceRequests {
         }
     }
 
+    /** {@code recordUnchanged}: see {@link #recorded}. */
     public record Update(
             RequestId id,
             ServiceId service,
             SpecVersion basedOn,
             ServiceSpec spec,
             boolean start,
+            boolean recordUnchanged,
             boolean allowPending,
             SortedMap<String, SortedMap<String, SealedLogin>> logins)
             implements Request<Done> {
@@ -99,7 +102,26 @@ public final class ServiceRequests {
             var outcome = start && live.get().stopped()
                     ? ServicePlans.updateAndStart(state, live.get(), basedOn, spec, allowPending, world)
                     : ServicePlans.update(state, live.get(), basedOn, spec, allowPending, world);
-            return planned(outcome, state, logins);
+            return planned(recordUnchanged ? recorded(live.get(), outcome) : outcome, state, logins);
+        }
+
+        /**
+         * As in swarm mode, an update that changes nothing still makes the current spec the previous one, and clears the status of a
+         * rollback. An unfinished rollout keeps its previous spec, because a failure returns to it.
+         */
+        private static ServicePlans.Outcome recorded(Service live, ServicePlans.Outcome outcome) {
+            boolean finished =
+                    live.progress() instanceof Progress.Settled || live.progress() instanceof Progress.RolledBack;
+            var after = live.withPrevious(live.version()).with(Progress.SETTLED);
+            if (finished
+                    && !after.equals(live)
+                    && outcome instanceof ServicePlans.Outcome.Accepted(var _, var steps, var changes)
+                    && changes.stream().noneMatch(Change.PutService.class::isInstance)) {
+                var all = new ArrayList<>(changes);
+                all.add(new Change.PutService(after));
+                return new ServicePlans.Outcome.Accepted(after, steps, all);
+            }
+            return outcome;
         }
 
         @Override

@@ -132,7 +132,7 @@ public final class ControlChanges implements Changes {
                 .setServiceId(id)
                 .setVersion(version)
                 .setSpec(SpecCodec.toMessage(spec))
-                .setConduct(conduct(spec, login).toBuilder().setStart(start))
+                .setConduct(conduct(spec, login).toBuilder().setStart(start).setRecordUnchanged(stack.isEmpty()))
                 .build();
         return call(control -> control.updateService(request), Refusals::ofSpec).getWarningsList();
     }
