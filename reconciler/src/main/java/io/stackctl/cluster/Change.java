@@ -55,6 +55,10 @@ public sealed interface Change {
 
     record RemoveImage(String key) implements Change {}
 
+    record PutWebhook(Webhook webhook) implements Change {}
+
+    record RemoveWebhook(String name) implements Change {}
+
     record PutVolume(LocalVolume volume) implements Change {}
 
     record RemoveVolume(String name) implements Change {}

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
  * @param quarantines what the leader has quarantined, so that every manager can report it
  * @param volumes where node-local volumes are, by name
  * @param images the images that clients have uploaded, by {@link StoredImage#key}
+ * @param webhooks the receivers of notifications, by name
  */
 public record ClusterState(
         Revision revision,
@@ -34,12 +35,53 @@ public record ClusterState(
         Optional<Trust> trust,
         Table<Workload, Quarantine> quarantines,
         Table<String, LocalVolume> volumes,
-        Table<String, StoredImage> images) {
+        Table<String, StoredImage> images,
+        Table<String, Webhook> webhooks) {
 
     public ClusterState {
         networks = networks.indexed(NetworkIndex.NETWORKS);
         secrets = secrets.indexed(ContentIndex.SECRETS);
         configs = configs.indexed(ContentIndex.CONFIGS);
+    }
+
+    /** A state without webhooks. */
+    public ClusterState(
+            Revision revision,
+            Instant at,
+            ClusterSettings settings,
+            Table<NodeId, Node> nodes,
+            Table<StackId, Stack> stacks,
+            Table<ServiceId, Service> services,
+            Table<SpecKey, ServiceSpec> specs,
+            TaskTable tasks,
+            Table<NetworkId, Network> networks,
+            Table<SecretId, StoredSecret> secrets,
+            Table<ConfigId, StoredConfig> configs,
+            Table<ServiceId, ServiceLogins> logins,
+            Answers requests,
+            Optional<Trust> trust,
+            Table<Workload, Quarantine> quarantines,
+            Table<String, LocalVolume> volumes,
+            Table<String, StoredImage> images) {
+        this(
+                revision,
+                at,
+                settings,
+                nodes,
+                stacks,
+                services,
+                specs,
+                tasks,
+                networks,
+                secrets,
+                configs,
+                logins,
+                requests,
+                trust,
+                quarantines,
+                volumes,
+                images,
+                Table.empty());
     }
 
     /** A state without quarantines, volumes and images. */
@@ -153,6 +195,8 @@ public record ClusterState(
             case Change.RemoveVolume(var name) -> volumes(volumes.without(name));
             case Change.PutImage(var image) -> copy(copy -> copy.images = images.with(image.key(), image));
             case Change.RemoveImage(var key) -> copy(copy -> copy.images = images.without(key));
+            case Change.PutWebhook(var webhook) -> copy(copy -> copy.webhooks = webhooks.with(webhook.name(), webhook));
+            case Change.RemoveWebhook(var name) -> copy(copy -> copy.webhooks = webhooks.without(name));
             case Change.NoteUse _ -> this;
         };
     }
@@ -176,6 +220,7 @@ public record ClusterState(
                         quarantines.values().map(Change.PutQuarantine::new),
                         volumes.values().map(Change.PutVolume::new),
                         images.values().map(Change.PutImage::new),
+                        webhooks.values().map(Change.PutWebhook::new),
                         requests.keys()
                                 .map(key -> new Change.PutAnswer(
                                         key, requests.get(key).orElseThrow())))
@@ -291,6 +336,7 @@ public record ClusterState(
         Table<Workload, Quarantine> quarantines = quarantines();
         Table<String, LocalVolume> volumes = volumes();
         Table<String, StoredImage> images = images();
+        Table<String, Webhook> webhooks = webhooks();
 
         ClusterState build() {
             return new ClusterState(
@@ -310,7 +356,8 @@ public record ClusterState(
                     trust,
                     quarantines,
                     volumes,
-                    images);
+                    images,
+                    webhooks);
         }
     }
 }

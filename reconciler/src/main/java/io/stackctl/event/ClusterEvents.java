@@ -112,6 +112,8 @@ public final class ClusterEvents {
                     Change.RemoveVolume _,
                     Change.PutImage _,
                     Change.RemoveImage _,
+                    Change.PutWebhook _,
+                    Change.RemoveWebhook _,
                     Change.PutAnswer _,
                     Change.RemoveAnswers _ -> {
                 // These changes are covered by other events or are of no interest to users.

@@ -95,6 +95,8 @@ final class Edits {
                     Change.RemoveQuarantine _,
                     Change.PutImage _,
                     Change.RemoveImage _,
+                    Change.PutWebhook _,
+                    Change.RemoveWebhook _,
                     Change.NoteUse _ ->
                 throw new IllegalArgumentException("the reconciler must not make this change: " + change);
         }

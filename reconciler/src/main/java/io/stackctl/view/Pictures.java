@@ -151,6 +151,8 @@ public record Pictures(
                         Change.RemoveVolume _,
                         Change.PutImage _,
                         Change.RemoveImage _,
+                        Change.PutWebhook _,
+                        Change.RemoveWebhook _,
                         Change.RemoveAnswers _,
                         Change.NoteUse _ -> {}
             }

@@ -18,6 +18,7 @@ import io.stackctl.cli.image.ImageCommands;
 import io.stackctl.cli.migration.ImportCommand;
 import io.stackctl.cli.network.NetworkCommands;
 import io.stackctl.cli.node.NodeCommands;
+import io.stackctl.cli.notify.NotifyCommands;
 import io.stackctl.cli.service.AttachCommand;
 import io.stackctl.cli.service.ExecCommand;
 import io.stackctl.cli.service.LogsCommand;
@@ -90,6 +91,7 @@ public final class Commands {
             group("volume", "Manage volumes", VolumeCommands.ALL),
             group("image", "Manage the images that the cluster stores", ImageCommands.ALL),
             group("node", "Manage nodes", NodeCommands.ALL),
+            group("notify", "Manage the webhooks that are notified of problems", NotifyCommands.ALL),
             group("swarm", "Manage the swarm", ClusterCommands.SWARM),
             group("cluster", "Back up, restore and recover the cluster", ClusterCommands.CLUSTER),
             group("stack", "Manage stacks", List.of(DEPLOY, REMOVE, LIST_STACKS, TASKS, SERVICES, CONFIG)),

@@ -59,6 +59,7 @@ import io.stackctl.wire.proto.TrustRulesGrpc;
 import io.stackctl.wire.proto.UpdateNodeRequest;
 import io.stackctl.wire.proto.VolumesGrpc;
 import io.stackctl.wire.proto.WatchStackRequest;
+import io.stackctl.wire.proto.WebhooksGrpc;
 import java.io.ByteArrayInputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -97,6 +98,7 @@ class RpcAuthorizationTest {
         JOINING,
         TOKENS,
         TRUST_RULES,
+        WEBHOOKS,
         RENEWALS,
         AGENTS,
         CONTROL,
@@ -115,6 +117,7 @@ class RpcAuthorizationTest {
             return switch (this) {
                 case TOKENS -> TokenExchangeGrpc.getServiceDescriptor();
                 case TRUST_RULES -> TrustRulesGrpc.getServiceDescriptor();
+                case WEBHOOKS -> WebhooksGrpc.getServiceDescriptor();
                 case JOINING -> CertificateAuthorityGrpc.getServiceDescriptor();
                 case RENEWALS -> RenewalsGrpc.getServiceDescriptor();
                 case AGENTS -> AgentsGrpc.getServiceDescriptor();
@@ -393,8 +396,16 @@ class RpcAuthorizationTest {
             case CLIENT, REVOKED_CLIENT ->
                 switch (service) {
                     case JOINING, TOKENS -> Answer.LET_IN;
-                    case CONTROL, OPERATIONS, PROBES, COMMANDS, VOLUMES, IMAGES, EVENTS, TRUST_RULES, DAEMON ->
-                        identity == Identity.CLIENT ? Answer.LET_IN : Answer.WAS_REVOKED;
+                    case CONTROL,
+                            OPERATIONS,
+                            PROBES,
+                            COMMANDS,
+                            VOLUMES,
+                            IMAGES,
+                            EVENTS,
+                            TRUST_RULES,
+                            WEBHOOKS,
+                            DAEMON -> identity == Identity.CLIENT ? Answer.LET_IN : Answer.WAS_REVOKED;
                     case RENEWALS, AGENTS, IMAGE_SOURCE, IMAGE_REPLICAS, RAFT -> Answer.NOT_A_NODE;
                 };
             case WORKER, DEMOTED ->
@@ -408,6 +419,7 @@ class RpcAuthorizationTest {
                             IMAGES,
                             EVENTS,
                             TRUST_RULES,
+                            WEBHOOKS,
                             DAEMON,
                             IMAGE_REPLICAS,
                             RAFT -> Answer.NOT_A_MANAGER;
@@ -425,6 +437,7 @@ class RpcAuthorizationTest {
                             IMAGES,
                             EVENTS,
                             TRUST_RULES,
+                            WEBHOOKS,
                             DAEMON -> Answer.WAS_REMOVED;
                     case JOINING, TOKENS -> Answer.LET_IN;
                     // Decided by the list of removed nodes, because a node that is merely unknown may be newer than

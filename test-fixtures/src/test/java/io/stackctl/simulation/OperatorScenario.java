@@ -60,6 +60,7 @@ final class OperatorScenario {
         }
         world = new World(seed, coverage, invariants, thorough);
         operator = new Operator(world);
+        invariants.add(new ProblemsMatchVerdicts(operator));
     }
 
     /** Throws a {@link Violation} if an invariant fails. */

@@ -36,6 +36,8 @@ import io.stackctl.node.control.loop.Publisher;
 import io.stackctl.node.control.loop.RandomIds;
 import io.stackctl.node.control.loop.SafeMode;
 import io.stackctl.node.control.loop.TickSource;
+import io.stackctl.node.control.notify.Notifier;
+import io.stackctl.node.control.notify.WebhookService;
 import io.stackctl.node.control.oidc.TokenExchangeService;
 import io.stackctl.node.control.oidc.TrustRuleService;
 import io.stackctl.node.control.operation.OperationService;
@@ -99,6 +101,8 @@ public final class ControlPlane implements AutoCloseable {
     private final RenewalService renewals;
     private final TrustRuleService trustRules;
     private final TokenExchangeService tokens;
+    private final WebhookService webhooks;
+    private final Notifier notifier;
     private final Forwarding forwarding;
     private final Freshness freshness;
     private final Peers peers;
@@ -168,6 +172,8 @@ public final class ControlPlane implements AutoCloseable {
         this.ways = new ConnectivityService(publisher::state, agents.survey(), agents.hosts());
         this.freshness = new Freshness(peers.quorum());
         var elected = new ElectedLeader(self, leader::node, peers.channels(), ElectedLeader.Pause.REAL);
+        this.webhooks = new WebhookService(publisher, loop);
+        this.notifier = new Notifier(publisher::state, loop);
         this.trustRules = new TrustRuleService(publisher, loop);
         this.tokens = new TokenExchangeService(publisher, loop, elected, certificates, InstantSource.system());
         this.images = imageDirectory.map(
@@ -201,6 +207,7 @@ public final class ControlPlane implements AutoCloseable {
         voters.start();
         freshness.start();
         agents.start();
+        notifier.start();
         images.ifPresent(ImageStorage::start);
     }
 
@@ -209,6 +216,7 @@ public final class ControlPlane implements AutoCloseable {
         List<BindableService> always = List.of(
                 forwarded(control),
                 forwarded(trustRules),
+                forwarded(webhooks),
                 forwarded(operations),
                 forwarded(ways),
                 forwarded(commands),
@@ -228,6 +236,7 @@ public final class ControlPlane implements AutoCloseable {
         port.serve(joining, Access.ANYONE);
         port.serve(tokens, Access.ANYONE);
         port.serve(forwarded(trustRules), Access.OPERATOR);
+        port.serve(forwarded(webhooks), Access.OPERATOR);
         port.serve(renewals, Access.MEMBER);
         port.serve(agents, Access.MEMBER);
         port.serve(forwarded(control), Access.OPERATOR);
@@ -352,6 +361,7 @@ public final class ControlPlane implements AutoCloseable {
 
     @Override
     public void close() {
+        notifier.close();
         // Commit this node's own shutdown report, so that the next leader sees it.
         loop.settle(SETTLE);
         images.ifPresent(ImageStorage::close);

@@ -21,6 +21,7 @@ import io.stackctl.wire.proto.Problem;
 import io.stackctl.wire.proto.ProblemKind;
 import io.stackctl.wire.proto.TrustRulesGrpc;
 import io.stackctl.wire.proto.VolumesGrpc;
+import io.stackctl.wire.proto.WebhooksGrpc;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -57,6 +58,7 @@ public final class SwitchedServices extends HandlerRegistry {
         var ofClusters = List.of(
                 ControlGrpc.getServiceDescriptor(),
                 TrustRulesGrpc.getServiceDescriptor(),
+                WebhooksGrpc.getServiceDescriptor(),
                 OperationsGrpc.getServiceDescriptor(),
                 CommandsGrpc.getServiceDescriptor(),
                 VolumesGrpc.getServiceDescriptor(),

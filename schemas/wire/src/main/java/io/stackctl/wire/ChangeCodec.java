@@ -76,6 +76,8 @@ public final class ChangeCodec {
             case Change.RemoveVolume(var name) -> message.setRemoveVolume(name);
             case Change.PutImage(var image) -> message.setPutImage(ImageCodec.toMessage(image));
             case Change.RemoveImage(var key) -> message.setRemoveImage(key);
+            case Change.PutWebhook(var webhook) -> message.setPutWebhook(WebhookCodec.toMessage(webhook));
+            case Change.RemoveWebhook(var name) -> message.setRemoveWebhook(name);
             case Change.RemoveAnswers(var through) -> message.setRemoveAnswers(through.value());
             case Change.NoteUse(var task, var use, var user) ->
                 message.setNoteUse(NoteUseMessage.newBuilder()
@@ -128,6 +130,8 @@ public final class ChangeCodec {
             case REMOVE_VOLUME -> new Change.RemoveVolume(message.getRemoveVolume());
             case PUT_IMAGE -> new Change.PutImage(ImageCodec.read(message.getPutImage()));
             case REMOVE_IMAGE -> new Change.RemoveImage(message.getRemoveImage());
+            case PUT_WEBHOOK -> new Change.PutWebhook(WebhookCodec.read(message.getPutWebhook()));
+            case REMOVE_WEBHOOK -> new Change.RemoveWebhook(message.getRemoveWebhook());
             case REMOVE_ANSWERS -> new Change.RemoveAnswers(new Revision(message.getRemoveAnswers()));
             case NOTE_USE ->
                 new Change.NoteUse(

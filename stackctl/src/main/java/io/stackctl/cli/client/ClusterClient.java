@@ -419,6 +419,10 @@ public final class ClusterClient implements AutoCloseable {
         return new CertificateClient(channel);
     }
 
+    public WebhookClient webhooks() {
+        return new WebhookClient(channel);
+    }
+
     public TrustRuleClient trustRules() {
         return new TrustRuleClient(channel);
     }

@@ -7,7 +7,7 @@ public enum CommandCategory {
     COMMON("Common", "deploy diff ls services ps logs exec rollback rm doctor"),
     MANAGEMENT("Management", "cluster config context image network node secret service stack swarm volume"),
     RELEASE("Release", "history promote abort stop start rebalance"),
-    MONITORING("Monitoring", "dashboard events top inspect info"),
+    MONITORING("Monitoring", "dashboard events notify top inspect info"),
     CONTAINER("Container", "run attach cp"),
     COMPOSE("Compose File", "validate explain convert export import"),
     OTHER("Other", "completion version help dial-stdio");

@@ -8,8 +8,8 @@ import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.Task;
+import io.stackctl.problem.ProblemLimits;
 import io.stackctl.view.StackPhase;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -32,9 +32,6 @@ public record ServiceHealth(Level level, String state, String reason, Optional<T
 
     /** The waiting reason of a task that the scheduler has not tried to place yet. */
     private static final String RESTART_DELAY = "waiting for the restart delay";
-
-    /** How long a task must run after repeated crashes until its service counts as healthy again. */
-    private static final Duration RECOVERY = Duration.ofMinutes(1);
 
     /** The most urgent level comes first. */
     public enum Level {
@@ -238,7 +235,7 @@ public record ServiceHealth(Level level, String state, String reason, Optional<T
                     && task.attempts().consecutive() > 1
                     && task.status()
                             .runningSince()
-                            .filter(since -> now.isBefore(since.plus(RECOVERY)))
+                            .filter(since -> now.isBefore(since.plus(ProblemLimits.RECOVERY)))
                             .isPresent();
         }
 

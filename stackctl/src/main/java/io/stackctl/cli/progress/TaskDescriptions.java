@@ -7,20 +7,18 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Task;
+import io.stackctl.problem.TaskFailureCause;
 import io.stackctl.spec.Healthcheck;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Describes tasks in progress output. */
 public final class TaskDescriptions {
-    private static final Pattern NON_ZERO = Pattern.compile("^task: non-zero exit \\((\\d+)\\)");
     private static final int NAMED = 5;
-    private static final String UNHEALTHY = "dockerexec: unhealthy container";
 
     private TaskDescriptions() {}
 
@@ -77,27 +75,16 @@ public final class TaskDescriptions {
 
     /** Returns why a task failed, without how long it ran. */
     public static String cause(Task task) {
-        var status = task.status();
-        String why = status.error()
-                .map(error -> oneLine(withoutProbe(error)))
-                .filter(error -> !error.isEmpty())
-                .or(() -> status.exitCode().map(code -> "exit " + code))
-                .orElseGet(() -> oneLine(status.message()));
-        return NON_ZERO.matcher(why).replaceFirst("exit $1");
-    }
-
-    private static String withoutProbe(String error) {
-        int at = error.indexOf(UNHEALTHY);
-        return at < 0 ? error : error.substring(0, at) + "unhealthy";
+        return TaskFailureCause.of(task);
     }
 
     /** Returns the lines of the last health check output before the task was stopped as unhealthy. */
     public static List<String> probe(Task task) {
         String error = task.status().error().orElse("");
-        int at = error.indexOf(UNHEALTHY + ": ");
+        int at = error.indexOf(TaskFailureCause.UNHEALTHY + ": ");
         return at < 0
                 ? List.of()
-                : error.substring(at + UNHEALTHY.length() + 2)
+                : error.substring(at + TaskFailureCause.UNHEALTHY.length() + 2)
                         .lines()
                         .map(TaskDescriptions::oneLine)
                         .toList();
@@ -123,8 +110,6 @@ public final class TaskDescriptions {
     }
 
     public static String oneLine(String text) {
-        var clean = new StringBuilder();
-        text.strip().codePoints().forEach(code -> clean.appendCodePoint(Character.isISOControl(code) ? ' ' : code));
-        return clean.toString();
+        return TaskFailureCause.oneLine(text);
     }
 }

@@ -25,6 +25,7 @@ import io.stackctl.wire.proto.NodeProbesGrpc;
 import io.stackctl.wire.proto.OperationsGrpc;
 import io.stackctl.wire.proto.TrustRulesGrpc;
 import io.stackctl.wire.proto.VolumesGrpc;
+import io.stackctl.wire.proto.WebhooksGrpc;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -202,6 +203,10 @@ final class CallRules {
                 admin(TrustRulesGrpc.getAddTrustRuleMethod()),
                 admin(TrustRulesGrpc.getListTrustRulesMethod()),
                 admin(TrustRulesGrpc.getRemoveTrustRulesMethod()),
+                admin(WebhooksGrpc.getAddWebhookMethod()),
+                admin(WebhooksGrpc.getListWebhooksMethod()),
+                admin(WebhooksGrpc.getRemoveWebhooksMethod()),
+                admin(WebhooksGrpc.getTestWebhookMethod()),
                 admin(NodeProbesGrpc.getProbeNodesMethod()),
                 admin(NodeProbesGrpc.getProbeHostsMethod()),
                 admin(VolumesGrpc.getRemoveVolumeMethod()),

@@ -9,6 +9,7 @@ import io.stackctl.node.control.containment.Quarantines;
 import io.stackctl.wire.StaleRead;
 import io.stackctl.wire.proto.ControlGrpc;
 import io.stackctl.wire.proto.TrustRulesGrpc;
+import io.stackctl.wire.proto.WebhooksGrpc;
 import java.time.Duration;
 import java.util.List;
 import java.util.SortedSet;
@@ -37,6 +38,7 @@ public final class ReadRouter {
             ControlGrpc.getListConfigsMethod().getFullMethodName(),
             ControlGrpc.getListClientCertificatesMethod().getFullMethodName(),
             TrustRulesGrpc.getListTrustRulesMethod().getFullMethodName(),
+            WebhooksGrpc.getListWebhooksMethod().getFullMethodName(),
             ControlGrpc.getBackupMethod().getFullMethodName()));
 
     private final NodeId self;

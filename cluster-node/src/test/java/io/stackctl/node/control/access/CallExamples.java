@@ -39,6 +39,7 @@ import io.stackctl.wire.proto.UpdateServiceRequest;
 import io.stackctl.wire.proto.UploadBlobPart;
 import io.stackctl.wire.proto.VolumesGrpc;
 import io.stackctl.wire.proto.WatchStackRequest;
+import io.stackctl.wire.proto.WebhooksGrpc;
 import java.io.ByteArrayInputStream;
 import java.util.List;
 import java.util.stream.Stream;
@@ -212,6 +213,10 @@ final class CallExamples {
                 empty(TrustRulesGrpc.getAddTrustRuleMethod(), ADMIN),
                 empty(TrustRulesGrpc.getListTrustRulesMethod(), ADMIN),
                 empty(TrustRulesGrpc.getRemoveTrustRulesMethod(), ADMIN),
+                empty(WebhooksGrpc.getAddWebhookMethod(), ADMIN),
+                empty(WebhooksGrpc.getListWebhooksMethod(), ADMIN),
+                empty(WebhooksGrpc.getRemoveWebhooksMethod(), ADMIN),
+                empty(WebhooksGrpc.getTestWebhookMethod(), ADMIN),
                 empty(NodeProbesGrpc.getProbeNodesMethod(), ADMIN),
                 empty(NodeProbesGrpc.getProbeHostsMethod(), ADMIN),
                 empty(VolumesGrpc.getRemoveVolumeMethod(), ADMIN),

@@ -2,20 +2,29 @@ package io.stackctl.wire.web;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.net.ConnectException;
+import java.net.HttpRetryException;
 import java.net.HttpURLConnection;
+import java.net.NoRouteToHostException;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLException;
 
-/** Fetches small documents, and retries failures that may be temporary. No error contains a query string or a credential. */
+/** Fetches and posts small documents. No error contains a query string or a credential. */
 public final class WebClient {
     private static final Duration FIRST_PAUSE = Duration.ofMillis(250);
     private static final int TOO_MANY_REQUESTS = 429;
@@ -50,13 +59,14 @@ public final class WebClient {
         this.maxBytes = maxBytes;
     }
 
-    private sealed interface Attempt {}
+    sealed interface Attempt {}
 
     private record Fetched(String body) implements Attempt {}
 
-    private record Failed(String why, boolean temporary) implements Attempt {}
+    /** {@code temporary} is true if a retry can succeed. */
+    public record Failed(String why, boolean temporary) implements Attempt {}
 
-    /** Returns the body of a response with status 200. A request with a bearer token follows no redirect. */
+    /** Returns the body of a response with status 200, and retries failures that may be temporary. A request with a bearer token follows no redirect. */
     public String get(URI url, Optional<String> bearer) throws IOException {
         var proxy = HttpsProxy.of(environment, url);
         long deadline = System.nanoTime() + retryFor.toNanos();
@@ -84,6 +94,96 @@ public final class WebClient {
         }
     }
 
+    /**
+     * Posts a JSON document once, within the timeout, and follows no redirect. Returns empty if the response has a 2xx status. A failure
+     * quotes neither the response nor any part of the URL, because even the host name can be a credential.
+     */
+    public Optional<Failed> post(URI url, String json) throws InterruptedException {
+        // A server can stretch its response beyond any read timeout. Interrupting a virtual thread closes its socket.
+        var attempt = new FutureTask<>(() -> send(url, json.getBytes(StandardCharsets.UTF_8)));
+        Thread.ofVirtual().name("post").start(attempt);
+        try {
+            return attempt.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (TimeoutException late) {
+            return Optional.of(timedOut());
+        } catch (ExecutionException failure) {
+            return Optional.of(withoutUrl(failure.getCause() == null ? failure : failure.getCause()));
+        } finally {
+            attempt.cancel(true);
+        }
+    }
+
+    private Optional<Failed> send(URI url, byte[] body) throws IOException {
+        Optional<HttpsProxy> proxy;
+        try {
+            proxy = HttpsProxy.of(environment, url);
+        } catch (IOException invalid) {
+            return Optional.of(new Failed(String.valueOf(invalid.getMessage()), true));
+        }
+        var connection = open(url, Optional.empty(), proxy);
+        try {
+            connection.setInstanceFollowRedirects(false);
+            connection.setRequestMethod("POST");
+            connection.setRequestProperty("Content-Type", "application/json");
+            connection.setRequestProperty("User-Agent", "stackctl");
+            if (url.getUserInfo() != null) {
+                var login = url.getUserInfo().contains(":") ? url.getUserInfo() : url.getUserInfo() + ":";
+                connection.setRequestProperty(
+                        "Authorization",
+                        "Basic " + Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8)));
+            }
+            // In streaming mode, Java does not silently repeat a request whose response is lost.
+            connection.setFixedLengthStreamingMode(body.length);
+            connection.setDoOutput(true);
+            try (var out = connection.getOutputStream()) {
+                out.write(body);
+            }
+            int status = connection.getResponseCode();
+            return status / 100 == 2 ? Optional.empty() : Optional.of(refused(status));
+        } finally {
+            connection.disconnect();
+        }
+    }
+
+    private static Failed refused(int status) {
+        if (status < 0) {
+            return new Failed("the response is not HTTP", true);
+        }
+        return new Failed(
+                "HTTP status " + status + (status / 100 == 3 ? "; redirects are not followed" : ""),
+                isTemporary(status));
+    }
+
+    private static boolean isTemporary(int status) {
+        return status >= HttpURLConnection.HTTP_INTERNAL_ERROR
+                || status == TOO_MANY_REQUESTS
+                || status == HttpURLConnection.HTTP_CLIENT_TIMEOUT;
+    }
+
+    private Failed timedOut() {
+        return new Failed("no response within " + timeout.toSeconds() + " s", true);
+    }
+
+    /** The messages of Java's exceptions name the host. */
+    private Failed withoutUrl(Throwable failure) {
+        return switch (failure) {
+            case HttpRetryException response -> refused(response.responseCode());
+            case SocketTimeoutException _ -> timedOut();
+            case UnknownHostException _ -> new Failed("cannot resolve the host name", true);
+            case ConnectException _, NoRouteToHostException _ -> new Failed("cannot connect", true);
+            case SSLException tls
+            when tls.getCause() instanceof CertificateException ->
+                new Failed(
+                        "its certificate is not trusted or is for another host; if a private CA issued it, add that CA to the host's certificates or to $SSL_CERT_FILE",
+                        true);
+            case SSLException _ -> new Failed("the TLS connection failed", true);
+            case IOException other
+            when String.valueOf(other.getMessage()).startsWith("Unable to tunnel") ->
+                new Failed("the proxy refused the connection", true);
+            default -> new Failed("the request failed (" + failure.getClass().getSimpleName() + ")", true);
+        };
+    }
+
     private HttpURLConnection open(URI url, Optional<String> bearer, Optional<HttpsProxy> proxy) throws IOException {
         var connection = (HttpURLConnection)
                 (proxy.isPresent()
@@ -105,11 +205,7 @@ public final class WebClient {
         try {
             int status = connection.getResponseCode();
             if (status != HttpURLConnection.HTTP_OK) {
-                return new Failed(
-                        "HTTP status " + status,
-                        status >= HttpURLConnection.HTTP_INTERNAL_ERROR
-                                || status == TOO_MANY_REQUESTS
-                                || status == HttpURLConnection.HTTP_CLIENT_TIMEOUT);
+                return new Failed("HTTP status " + status, isTemporary(status));
             }
             var body = connection.getInputStream().readNBytes(maxBytes + 1);
             return body.length > maxBytes

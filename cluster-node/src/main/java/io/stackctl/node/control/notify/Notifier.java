@@ -1,0 +1,216 @@
+package io.stackctl.node.control.notify;
+
+import io.grpc.StatusException;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Ids;
+import io.stackctl.cluster.RequestId;
+import io.stackctl.cluster.Webhook;
+import io.stackctl.node.control.containment.Bug;
+import io.stackctl.node.control.loop.ControlLoop;
+import io.stackctl.node.control.rpc.Replies;
+import io.stackctl.problem.NotificationQueue;
+import io.stackctl.problem.Problems;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/*
+ * A notification is committed to the Raft log before it is posted, and removed from the queue after the receiver has
+ * accepted it. It is therefore repeated only if the leader is lost between the post and that removal.
+ */
+/** On the leader, queues a notification for each problem that begins or ends, and delivers the queues. */
+public final class Notifier implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Notifier.class);
+
+    /** In a large cluster, the pause grows to this multiple of the time that finding the problems takes. */
+    private static final int PAUSE_PER_WORK = 50;
+
+    private final Supplier<ClusterState> state;
+    private final ControlLoop loop;
+    private final NotifyLimits limits;
+    private final WebhookSender sender;
+    private final CountDownLatch closed = new CountDownLatch(1);
+    private final Thread thread = Thread.ofVirtual().name("notifier").unstarted(this::run);
+
+    /** One thread for each webhook that has a queue, so that a slow receiver delays no other. */
+    private final Map<String, Thread> deliveries = new ConcurrentHashMap<>();
+
+    private volatile String lastBug = "";
+
+    public Notifier(Supplier<ClusterState> state, ControlLoop loop) {
+        this(state, loop, NotifyLimits.DEFAULT);
+    }
+
+    Notifier(Supplier<ClusterState> state, ControlLoop loop, NotifyLimits limits) {
+        this.state = state;
+        this.loop = loop;
+        this.limits = limits;
+        this.sender = new WebhookSender(System.getenv(), limits.post());
+    }
+
+    public void start() {
+        // A leader in safe mode could not record what it has sent.
+        if (!loop.inSafeMode()) {
+            thread.start();
+        }
+    }
+
+    private void run() {
+        var pause = limits.poll();
+        while (paused(pause)) {
+            pause = Bug.attempt(this::poll, bug -> {
+                report(bug);
+                return limits.poll();
+            });
+        }
+    }
+
+    /** Returns the pause before the next poll. */
+    private Duration poll() {
+        var now = loop.leaderTime();
+        var current = state.get();
+        if (now.isEmpty() || current.webhooks().isEmpty()) {
+            return limits.poll();
+        }
+        long begun = System.nanoTime();
+        var problems = Problems.of(current, now.get());
+        long pause = Math.min(
+                (System.nanoTime() - begun) * PAUSE_PER_WORK, limits.poll().toNanos() * 10);
+        var at = Instant.now();
+        for (var webhook : current.webhooks()) {
+            if (!NotificationQueue.updated(webhook, problems, at, () -> "").equals(webhook)) {
+                var _ = commit(
+                        newId(), webhook.name(), (stored, ids) -> NotificationQueue.updated(stored, problems, at, ids));
+            }
+        }
+        deliveries.values().removeIf(delivery -> !delivery.isAlive());
+        for (var webhook : state.get().webhooks()) {
+            if (!webhook.queue().isEmpty()) {
+                deliveries.computeIfAbsent(
+                        webhook.name(),
+                        name -> Thread.ofVirtual()
+                                .name("webhook")
+                                .start(() -> Bug.in(() -> deliver(name)).ifPresent(this::report)));
+            }
+        }
+        return Duration.ofNanos(Math.max(pause, limits.poll().toNanos()));
+    }
+
+    /** Delivers a webhook's notifications in order, until its queue is empty or this manager no longer leads. */
+    private void deliver(String name) {
+        try {
+            for (var next = first(name); next.isPresent() && loop.leading(); next = first(name)) {
+                if (!attempt(name, next.get())) {
+                    return;
+                }
+            }
+        } catch (InterruptedException _) {
+            // The manager is stopping.
+        }
+    }
+
+    /** Makes one attempt, records it, and waits until the next is due. Returns false if this manager is stopping. */
+    private boolean attempt(String name, Webhook.Notification notification) throws InterruptedException {
+        var before = state.get();
+        var webhook =
+                before.webhooks().get(name).filter(stored -> stored.queue().contains(notification));
+        if (webhook.isEmpty()) {
+            return true;
+        }
+        var failure = sender.send(before, webhook.get(), notification);
+        var at = Instant.now();
+        var after = NotificationQueue.attempted(webhook.get(), notification.id(), failure, at);
+        int failures = after.deliveries().failures();
+        failure.ifPresent(failed -> LOG.warn(
+                "cannot post to webhook {}: {}; {}",
+                name,
+                failed.why(),
+                failures == 0
+                        ? "the notification is dropped"
+                        : "retrying in " + limits.retry(failures).toSeconds() + " s"));
+        // The result is kept through an election, so that this manager does not post again if it is reelected.
+        var id = newId();
+        while (isFirst(name, notification)
+                && !commit(
+                        id, name, (stored, _) -> NotificationQueue.attempted(stored, notification.id(), failure, at))) {
+            if (!paused(limits.poll())) {
+                return false;
+            }
+        }
+        long due =
+                System.nanoTime() + (failures == 0 ? 0 : limits.retry(failures).toNanos());
+        do {
+            if (!paused(limits.poll())) {
+                return false;
+            }
+            // A webhook that replaces this one under the same name must not wait for its retry.
+        } while (System.nanoTime() - due < 0 && isFirst(name, notification));
+        return true;
+    }
+
+    private Optional<Webhook.Notification> first(String name) {
+        return state.get()
+                .webhooks()
+                .get(name)
+                .flatMap(webhook -> webhook.queue().stream().findFirst());
+    }
+
+    private boolean isFirst(String name, Webhook.Notification notification) {
+        return first(name).equals(Optional.of(notification));
+    }
+
+    private boolean commit(RequestId id, String name, BiFunction<Webhook, Ids, Webhook> change) {
+        try {
+            return Replies.await(loop.ask(new WebhookRequests.Advance(id, name, change)));
+        } catch (StatusException notCommitted) {
+            LOG.debug("the notifications of webhook {} are postponed: {}", name, notCommitted.getMessage());
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+        return false;
+    }
+
+    private static RequestId newId() {
+        return new RequestId(UUID.randomUUID().toString());
+    }
+
+    /** Returns false if this manager is stopping. */
+    private boolean paused(Duration time) {
+        try {
+            return !closed.await(time.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (InterruptedException _) {
+            return false;
+        }
+    }
+
+    private void report(Bug bug) {
+        if (!bug.cause().equals(lastBug)) {
+            lastBug = bug.cause();
+            LOG.error("cannot send notifications because of an internal error", bug.trace());
+        }
+    }
+
+    @Override
+    public void close() {
+        closed.countDown();
+        thread.interrupt();
+        long end = System.nanoTime() + NotifyLimits.CLOSE_WAIT.toNanos();
+        try {
+            for (var delivery : deliveries.values()) {
+                var _ = delivery.join(Duration.ofNanos(end - System.nanoTime()));
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+        deliveries.values().forEach(Thread::interrupt);
+    }
+}

@@ -1,0 +1,114 @@
+package io.stackctl.problem;
+
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.OwningStack;
+import io.stackctl.cluster.Progress;
+import io.stackctl.cluster.Service;
+import io.stackctl.cluster.StackRevision;
+import io.stackctl.cluster.Task;
+import io.stackctl.release.Release;
+import io.stackctl.spec.RunOnce;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds failed deploys of stacks, and failed updates of single services. Either ends when a later change has succeeded. */
+final class DeployProblems {
+    private static final String KIND = "deploy-failed";
+
+    private DeployProblems() {}
+
+    static void find(ClusterState state, Problems found) {
+        state.stacks().forEach(stack -> Release.of(state, stack).ifPresent(release -> find(release, found)));
+        for (var service : state.services()) {
+            if (!service.removing() && !service.preDeploy() && !(service.progress() instanceof Progress.Settled)) {
+                find(state, service, found);
+            }
+        }
+    }
+
+    private static void find(Release release, Problems found) {
+        var revision = release.revision();
+        var id = release.stack().id().value();
+        var name = release.stack().name();
+        // The message identifies an automatic rollback, because a short history may not retain the failed revision.
+        long before = revision.number() - 1;
+        if (revision.restores().isPresent() && revision.message().startsWith("revision " + before + " failed")) {
+            var message = revision.message();
+            for (var service : release.services().toList()) {
+                message = explained(release.cluster(), service, message);
+            }
+            found.add(KIND, id, before, name, name, message);
+        } else if (revision.result() != StackRevision.Result.SETTLED) {
+            boolean failed = revision.result() == StackRevision.Result.FAILED;
+            // A new revision that waits for its pre-deploy commands has not touched the services that failed before.
+            var cause = (failed ? release.owned() : revision.waits() ? Stream.<Service>empty() : release.services())
+                    .flatMap(service -> (failed
+                                    ? failure(service)
+                                    : Release.failure(service).map(Progress.Paused::why))
+                                    .map(why -> ": service " + service.name() + ": "
+                                            + explained(release.cluster(), service, why))
+                                    .stream())
+                    .findFirst();
+            if (failed || cause.isPresent()) {
+                found.add(
+                        KIND,
+                        id,
+                        revision.number(),
+                        name,
+                        name,
+                        "revision " + revision.number() + " failed" + cause.orElse(""));
+            } else {
+                found.addUnresolved(KIND, id);
+            }
+        }
+    }
+
+    private static void find(ClusterState state, Service service, Problems found) {
+        // Whoever started a one-off command gets its exit code.
+        if (state.specs().get(service.spec()).flatMap(RunOnce::source).isPresent()) {
+            return;
+        }
+        var id = service.id().value();
+        var revision = Release.of(state, service).map(Release::revision);
+        boolean inRelease = revision.filter(current -> current.result() != StackRevision.Result.SETTLED)
+                .isPresent();
+        boolean changedAlone = !inRelease
+                && revision.map(current -> service.updatedAt().isAfter(current.at()))
+                        .orElse(true);
+        var failure = failure(service).filter(_ -> changedAlone);
+        if (failure.isPresent()) {
+            found.add(
+                    KIND,
+                    id,
+                    service.updatedAt().toEpochMilli(),
+                    service.name(),
+                    OwningStack.of(state, service),
+                    explained(state, service, failure.get()));
+        } else if (inRelease || !(service.progress() instanceof Progress.RolledBack)) {
+            found.addUnresolved(KIND, id);
+        }
+    }
+
+    private static Optional<String> failure(Service service) {
+        return switch (service.progress()) {
+            case Progress.Paused _ -> Release.failure(service).map(Progress.Paused::why);
+            case Progress.Rolling rolling -> rolling.why().filter(why -> !why.endsWith(Progress.RolledBack.ON_REQUEST));
+            case Progress.RolledBack back -> Optional.of(back.why()).filter(_ -> back.failed());
+            case Progress.Settled _ -> Optional.empty();
+        };
+    }
+
+    /** A rollout's message names the failed task, but not its error. */
+    private static String explained(ClusterState state, Service service, String why) {
+        return why
+                + state.tasks()
+                        .of(service.id())
+                        .values()
+                        .filter(task -> task.phase().failure()
+                                && why.contains("task " + task.id().value()))
+                        .max(Comparator.comparing(Task::born))
+                        .map(task -> " (" + TaskFailureCause.of(task) + ")")
+                        .orElse("");
+    }
+}

@@ -1,0 +1,71 @@
+package io.stackctl.problem;
+
+import io.stackctl.cluster.ClusterProblem;
+import io.stackctl.cluster.Ids;
+import io.stackctl.cluster.Webhook;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.Optional;
+
+/** Advances a webhook's queue. */
+public final class NotificationQueue {
+    private NotificationQueue() {}
+
+    /** Why an attempt to deliver a notification failed. {@code temporary} is true if a retry can succeed. */
+    public record Failure(String why, boolean temporary) {}
+
+    /**
+     * Queues a notification for each problem that has begun or ended. A change that does not fit is not recorded either, so a later call
+     * finds it again.
+     */
+    public static Webhook updated(Webhook webhook, Problems problems, Instant now, Ids ids) {
+        var open = new LinkedHashMap<String, ClusterProblem>();
+        var queue = new ArrayList<>(webhook.queue());
+        for (var problem : webhook.open()) {
+            if (problems.ended(problem) && queue.size() < ProblemLimits.QUEUE) {
+                queue.add(new Webhook.Notification(ids.next(), true, problem, now));
+            } else {
+                open.put(problem.key(), problem);
+            }
+        }
+        for (var problem : problems.active()) {
+            var known = open.get(problem.key());
+            boolean begins =
+                    known == null ? open.size() < ProblemLimits.OPEN : known.occurrence() != problem.occurrence();
+            if (begins && queue.size() < ProblemLimits.QUEUE) {
+                queue.add(new Webhook.Notification(ids.next(), false, problem, now));
+                open.put(problem.key(), problem);
+            }
+        }
+        return new Webhook(
+                webhook.name(),
+                webhook.type(),
+                webhook.sealedUrl(),
+                new ArrayList<>(open.values()),
+                queue,
+                webhook.deliveries());
+    }
+
+    /** Records an attempt to deliver the notification with that ID. Changes nothing unless it is the first in the queue. */
+    public static Webhook attempted(Webhook webhook, String id, Optional<Failure> failure, Instant now) {
+        var queue = webhook.queue();
+        if (queue.isEmpty() || !queue.getFirst().id().equals(id)) {
+            return webhook;
+        }
+        int failures = webhook.deliveries().failures() + 1;
+        boolean retries = failure.filter(Failure::temporary).isPresent() && failures < ProblemLimits.ATTEMPTS;
+        var deliveries = new Webhook.Deliveries(
+                Optional.of(now),
+                failure.map(Failure::why).orElse(""),
+                retries ? failures : 0,
+                webhook.deliveries().dropped() + (failure.isPresent() && !retries ? 1 : 0));
+        return new Webhook(
+                webhook.name(),
+                webhook.type(),
+                webhook.sealedUrl(),
+                webhook.open(),
+                retries ? queue : queue.subList(1, queue.size()),
+                deliveries);
+    }
+}

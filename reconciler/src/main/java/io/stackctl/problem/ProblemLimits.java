@@ -1,0 +1,26 @@
+package io.stackctl.problem;
+
+import java.time.Duration;
+
+/** The thresholds of problems, and the limits of a webhook's stored state. */
+public final class ProblemLimits {
+    /** The number of consecutive restarts that make a crash loop. */
+    static final int CRASH_LOOP_RESTARTS = 3;
+
+    /** How long a task must run after repeated crashes until its service counts as healthy again. */
+    public static final Duration RECOVERY = Duration.ofMinutes(1);
+
+    static final int MESSAGE_LENGTH = 500;
+    static final int SUBJECT_LENGTH = 100;
+
+    /** The open problems of one webhook. Further problems are reported when others have ended. */
+    static final int OPEN = 500;
+
+    /** The queued notifications of one webhook. Further changes are reported if they still apply when there is room. */
+    static final int QUEUE = 100;
+
+    /** The attempts to deliver one notification. */
+    public static final int ATTEMPTS = 20;
+
+    private ProblemLimits() {}
+}

@@ -1,0 +1,38 @@
+package io.stackctl.problem;
+
+import io.stackctl.cluster.Task;
+import java.util.regex.Pattern;
+
+/** Describes why a task ended, for the CLI and for notifications. */
+public final class TaskFailureCause {
+    /** Precedes the output of the last health check in a task's error. */
+    public static final String UNHEALTHY = "dockerexec: unhealthy container";
+
+    private static final Pattern NON_ZERO = Pattern.compile("^task: non-zero exit \\((\\d+)\\)");
+
+    private TaskFailureCause() {}
+
+    /** One line, such as {@code exit 137: unhealthy}. */
+    public static String of(Task task) {
+        var status = task.status();
+        String why = status.error()
+                .map(error -> oneLine(withoutProbe(error)))
+                .filter(error -> !error.isEmpty())
+                .or(() -> status.exitCode().map(code -> "exit " + code))
+                .orElseGet(() -> oneLine(status.message()));
+        return NON_ZERO.matcher(why).replaceFirst("exit $1");
+    }
+
+    /** Cuts a text at the output of a health check. */
+    static String withoutProbe(String error) {
+        int at = error.indexOf(UNHEALTHY);
+        return at < 0 ? error : error.substring(0, at) + "unhealthy";
+    }
+
+    /** Replaces control characters with spaces. */
+    public static String oneLine(String text) {
+        var clean = new StringBuilder();
+        text.strip().codePoints().forEach(code -> clean.appendCodePoint(Character.isISOControl(code) ? ' ' : code));
+        return clean.toString();
+    }
+}

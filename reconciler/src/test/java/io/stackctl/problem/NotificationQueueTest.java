@@ -1,0 +1,91 @@
+package io.stackctl.problem;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.cluster.Bytes;
+import io.stackctl.cluster.Webhook;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class NotificationQueueTest {
+    private Webhook webhook = Webhook.of("test", Webhook.Type.JSON, Bytes.of(new byte[0]));
+    private int lastId;
+
+    private static Problems nodesDown(int count) {
+        var problems = new Problems();
+        IntStream.range(0, count).forEach(node -> problems.add("node-down", "n" + node, 0, "n" + node, "", ""));
+        return problems;
+    }
+
+    private void update(Problems problems) {
+        webhook = NotificationQueue.updated(webhook, problems, Instant.EPOCH, () -> "id" + ++lastId);
+    }
+
+    private void attempt(Optional<NotificationQueue.Failure> failure) {
+        webhook =
+                NotificationQueue.attempted(webhook, webhook.queue().getFirst().id(), failure, Instant.EPOCH);
+    }
+
+    private List<Webhook.Notification> deliverAll(Problems problems) {
+        var sent = new ArrayList<Webhook.Notification>();
+        for (update(problems); !webhook.queue().isEmpty(); update(problems)) {
+            assertThat(webhook.queue()).hasSizeLessThanOrEqualTo(ProblemLimits.QUEUE);
+            sent.add(webhook.queue().getFirst());
+            attempt(Optional.empty());
+        }
+        return sent;
+    }
+
+    @Test
+    void moreProblemsThanTheQueueHoldsAreEachReportedOnceUpToTheLimitOfOpenProblems() {
+        var begun = deliverAll(nodesDown(ProblemLimits.OPEN + 50));
+        assertThat(begun).hasSize(ProblemLimits.OPEN).noneMatch(Webhook.Notification::resolved);
+        assertThat(begun).extracting(Webhook.Notification::problem).doesNotHaveDuplicates();
+
+        var ended = deliverAll(nodesDown(0));
+        assertThat(ended).allMatch(Webhook.Notification::resolved);
+        assertThat(ended)
+                .extracting(Webhook.Notification::problem)
+                .containsExactlyElementsOf(
+                        begun.stream().map(Webhook.Notification::problem).toList());
+    }
+
+    @Test
+    void aNotificationIsDroppedAfterItsLastAttemptOrAPermanentFailure() {
+        update(nodesDown(3));
+        for (int attempt = 0; attempt < ProblemLimits.ATTEMPTS; attempt++) {
+            assertThat(webhook.queue()).hasSize(3);
+            attempt(Optional.of(new NotificationQueue.Failure("HTTP status 503", true)));
+        }
+        assertThat(webhook.queue()).hasSize(2);
+        attempt(Optional.of(new NotificationQueue.Failure("HTTP status 404", false)));
+        assertThat(webhook.queue()).hasSize(1);
+        assertThat(webhook.deliveries())
+                .isEqualTo(new Webhook.Deliveries(Optional.of(Instant.EPOCH), "HTTP status 404", 0, 2));
+    }
+
+    @Test
+    void theLateResultOfAFormerLeaderRemovesNoOtherNotification() {
+        update(nodesDown(2));
+        attempt(Optional.empty());
+        assertThat(NotificationQueue.attempted(webhook, "id1", Optional.empty(), Instant.EPOCH))
+                .isEqualTo(webhook);
+    }
+
+    @Test
+    void aMessageIsOneShortLineWithoutTheOutputOfAHealthCheck() {
+        var problems = new Problems();
+        problems.add(
+                "crash-loop", "a", 0, "web\nforged", "", "exit 1: dockerexec: unhealthy container: password=hunter2");
+        problems.add(
+                "crash-loop", "b", 0, "web", "", Character.toString(0x1F600).repeat(10_000));
+        assertThat(problems.active().getFirst().subject()).isEqualTo("web forged");
+        assertThat(problems.active().getFirst().message()).isEqualTo("exit 1: unhealthy");
+        assertThat(problems.active().getLast().message())
+                .isEqualTo(Character.toString(0x1F600).repeat(ProblemLimits.MESSAGE_LENGTH - 3) + "...");
+    }
+}

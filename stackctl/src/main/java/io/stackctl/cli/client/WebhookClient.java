@@ -1,0 +1,64 @@
+package io.stackctl.cli.client;
+
+import io.grpc.Channel;
+import io.stackctl.cluster.Webhook;
+import io.stackctl.wire.WebhookCodec;
+import io.stackctl.wire.proto.AddWebhookRequest;
+import io.stackctl.wire.proto.ListWebhooksRequest;
+import io.stackctl.wire.proto.RemoveContentsRequest;
+import io.stackctl.wire.proto.TestWebhookRequest;
+import io.stackctl.wire.proto.WebhooksGrpc;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+
+/** Adds, lists, removes and tests webhooks. Calls behave as in {@link ClusterClient}. */
+public final class WebhookClient {
+    private final Channel channel;
+
+    WebhookClient(Channel channel) {
+        this.channel = channel;
+    }
+
+    public void add(String name, Webhook.Type type, String url) throws ClusterException, InterruptedException {
+        var request = AddWebhookRequest.newBuilder()
+                .setRequestId(UUID.randomUUID().toString())
+                .setName(name)
+                .setType(WebhookCodec.toMessage(type))
+                .setUrl(url)
+                .build();
+        Calls.retried(() -> stub().addWebhook(request));
+    }
+
+    /** The webhooks, without their URLs. */
+    public List<Webhook> list() throws ClusterException, InterruptedException {
+        return Calls.retried(() -> {
+            var webhooks = new ArrayList<Webhook>();
+            for (var message : stub().listWebhooks(ListWebhooksRequest.getDefaultInstance())
+                    .getWebhooksList()) {
+                webhooks.add(WebhookCodec.read(message));
+            }
+            return webhooks;
+        });
+    }
+
+    /** Returns one result per name. */
+    public List<Responses.RemovedContent> remove(List<String> names) throws ClusterException, InterruptedException {
+        var request = RemoveContentsRequest.newBuilder()
+                .setRequestId(UUID.randomUUID().toString())
+                .addAllNamesOrIds(names)
+                .build();
+        return ResponseMessages.removals(Calls.retried(() -> stub().removeWebhooks(request)));
+    }
+
+    /** Fails unless the receiver accepts a test notification from the leader. */
+    public void test(String name) throws ClusterException, InterruptedException {
+        Calls.retried(() ->
+                stub().testWebhook(TestWebhookRequest.newBuilder().setName(name).build()));
+    }
+
+    private WebhooksGrpc.WebhooksBlockingStub stub() {
+        return WebhooksGrpc.newBlockingStub(channel).withDeadlineAfter(Limits.CALL.toMillis(), TimeUnit.MILLISECONDS);
+    }
+}

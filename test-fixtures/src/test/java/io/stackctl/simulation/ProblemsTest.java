@@ -1,0 +1,150 @@
+package io.stackctl.simulation;
+
+import static io.stackctl.simulation.ReleaseSteps.file;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.cluster.Bytes;
+import io.stackctl.cluster.Webhook;
+import io.stackctl.fixtures.SpecBuilder;
+import io.stackctl.problem.NotificationQueue;
+import io.stackctl.problem.Problems;
+import io.stackctl.spec.Mode;
+import io.stackctl.spec.Restart;
+import io.stackctl.spec.Schedule;
+import io.stackctl.spec.ServiceSpec;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** Checks which notifications a webhook gets while the simulated cluster fails and recovers. */
+class ProblemsTest {
+    private final OperatorScenario scenario = OperatorScenario.ofNodes(2);
+    private final World world = scenario.world;
+    private final ReleaseSteps steps = new ReleaseSteps(scenario);
+    private Webhook webhook = Webhook.of("test", Webhook.Type.JSON, Bytes.of(new byte[0]));
+
+    ProblemsTest() {
+        world.invariants.add(new Invariant() {
+            @Override
+            public void afterStep(World world) {
+                poll();
+            }
+        });
+    }
+
+    private void poll() {
+        webhook = NotificationQueue.updated(webhook, Problems.of(world.state, world.now), world.now, () -> "id");
+    }
+
+    private List<String> sent(String kind) {
+        poll();
+        return webhook.queue().stream()
+                .filter(notification -> notification.problem().kind().equals(kind))
+                .map(notification -> (notification.resolved() ? "resolved " : "firing ")
+                        + notification.problem().subject())
+                .toList();
+    }
+
+    private String lastMessage() {
+        return webhook.queue().getLast().problem().message();
+    }
+
+    @Test
+    void eachFailedDeployIsReportedOnceAndTheNextGoodOneResolvesThem() {
+        steps.deploy("web good:1 rolls-back");
+        steps.deploy("web broken:2 rolls-back");
+        world.leader.change();
+        world.settle(Duration.ofMinutes(1));
+        assertThat(sent("deploy-failed")).containsExactly("firing a");
+        assertThat(lastMessage()).startsWith("revision 2 failed: service web: ").endsWith("rolled back to revision 1");
+
+        steps.deploy("web broken:3");
+        assertThat(sent("deploy-failed")).containsExactly("firing a", "firing a");
+        steps.begin("web good:4");
+        assertThat(sent("deploy-failed")).hasSize(2);
+        steps.outcome();
+        assertThat(sent("deploy-failed")).containsExactly("firing a", "firing a", "resolved a");
+    }
+
+    @Test
+    void aFailureIsReportedWhenOnlyOneRevisionIsKept() {
+        steps.deploy("web good:1 rolls-back");
+        steps.accepted(new OperatorCommand.Deploy(
+                file("a", "web broken:2 rolls-back"), true, 0, Optional.empty(), false, false, 1));
+        scenario.comesToRest();
+        assertThat(sent("deploy-failed")).containsExactly("firing a");
+    }
+
+    @Test
+    void whatAnOperatorRequestsIsNoProblem() {
+        steps.deploy("web good:1");
+        steps.canary("web good:2");
+        steps.accepted(new OperatorCommand.Abort("a"));
+        scenario.comesToRest();
+        steps.deploy("web good:3");
+        steps.accepted(new OperatorCommand.Rollback("a", 0));
+        scenario.comesToRest();
+        steps.accepted(new OperatorCommand.Drain(0, true));
+        scenario.finish();
+        assertThat(webhook.queue()).isEmpty();
+    }
+
+    @Test
+    void aFailedUpdateOfOneServiceIsReportedUntilAnUpdateSucceeds() {
+        steps.deploy("web good:1 rolls-back");
+        steps.accepted(new OperatorCommand.Update("a", "web", "broken:2", 0));
+        scenario.comesToRest();
+        assertThat(sent("deploy-failed")).containsExactly("firing a_web");
+        steps.accepted(new OperatorCommand.Update("a", "web", "good:3", 0));
+        scenario.comesToRest();
+        assertThat(sent("deploy-failed")).containsExactly("firing a_web", "resolved a_web");
+    }
+
+    @Test
+    void aCrashLoopIsReportedOnceAndEndsWhenTheFixHasRunForAMinute() {
+        put(SpecBuilder.service("loop").image("crashing:1").replicas(2).build());
+        world.settle(Duration.ofMinutes(20));
+        assertThat(sent("crash-loop")).containsExactly("firing loop");
+
+        put(SpecBuilder.service("loop").image("good:2").replicas(2).build());
+        world.settle(Duration.ofSeconds(40));
+        assertThat(sent("crash-loop")).containsExactly("firing loop");
+        world.settle(Duration.ofMinutes(2));
+        assertThat(sent("crash-loop")).containsExactly("firing loop", "resolved loop");
+    }
+
+    @Test
+    void aJobThatKeepsFailingIsReportedOnceAndEndsWithASuccessfulRun() {
+        put(job("crashing:1"));
+        world.settle(Duration.ofMinutes(6));
+        assertThat(sent("job-failed")).containsExactly("firing backup");
+        assertThat(lastMessage()).startsWith("run 1 failed: ");
+
+        put(job("batch:2"));
+        assertThat(sent("job-failed")).containsExactly("firing backup");
+        world.settle(Duration.ofMinutes(2));
+        assertThat(sent("job-failed")).containsExactly("firing backup", "resolved backup");
+        assertThat(webhook.queue()).hasSize(2);
+    }
+
+    private static ServiceSpec job(String image) {
+        return SpecBuilder.service("backup")
+                .image(image)
+                .mode(new Mode.ReplicatedJob(1, 1))
+                .restart(new Restart(Restart.Condition.NONE, Duration.ZERO, 0, Duration.ZERO))
+                .build()
+                .withSchedule(Optional.of(new Schedule(EveryMinute.CRON, "UTC", Schedule.Overlap.SKIP, 1)));
+    }
+
+    /** Creates or updates a standalone service. */
+    private void put(ServiceSpec spec) {
+        var handlers = new Handlers(world);
+        var live = world.service(spec.name());
+        assertThat(handlers.ask(
+                        live.isPresent() ? handlers.update(live.get(), spec, false) : handlers.create(spec, false)))
+                .as(handlers::refusal)
+                .isPresent();
+        world.settle(Duration.ofMillis(100));
+    }
+}
