@@ -3,6 +3,7 @@ package io.stackctl.reconcile;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodeCondition;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.SpecVersion;
@@ -132,8 +133,8 @@ final class RolloutOutcome {
     }
 
     /**
-     * Whether all eligible nodes of a global service are out of sync. Skipping them would complete a rollout that did
-     * nothing.
+     * Whether all eligible nodes of a global service are out of sync or have a full disk. Skipping them would complete a
+     * rollout that did nothing.
      */
     private static boolean onlyOnNodesBehind(Draft draft, Service service) {
         var spec = draft.spec(service);
@@ -146,7 +147,8 @@ final class RolloutOutcome {
                 .filter(node -> node.availability() == Node.Availability.ACTIVE)
                 .filter(Constraints.all(spec.placement().constraints()))
                 .toList();
-        return nodes.stream().anyMatch(Node::behind) && nodes.stream().noneMatch(Node::takesNewTasks);
+        return nodes.stream().anyMatch(node -> node.behind() || node.has(NodeCondition.Kind.DISK_FULL))
+                && nodes.stream().noneMatch(Node::takesNewTasks);
     }
 
     private static Progress end(Draft draft, Progress.Rolling rolling) {

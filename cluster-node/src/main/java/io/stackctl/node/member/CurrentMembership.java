@@ -12,7 +12,9 @@ import io.stackctl.node.store.FatalExit;
 import io.stackctl.node.store.StoreException;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -38,6 +40,8 @@ public final class CurrentMembership implements AutoCloseable {
     private final CountDownLatch ready = new CountDownLatch(1);
 
     private final Departures departures;
+    private final ManagerStandby standby;
+    private volatile boolean closed;
     private volatile Optional<Membership> membership = Optional.empty();
     private volatile Optional<LockedNode> locked = Optional.empty();
 
@@ -70,6 +74,7 @@ public final class CurrentMembership implements AutoCloseable {
         this.dial = dial;
         this.onManager = onManager;
         this.fatal = fatal;
+        this.standby = new ManagerStandby(config.dataDirectory());
         this.departures = new Departures(config, engines, keys, services, joining);
     }
 
@@ -143,9 +148,29 @@ public final class CurrentMembership implements AutoCloseable {
     }
 
     Membership open(NodeIdentity identity) throws StoreException {
-        var opened = Membership.open(config, engines, identity, keys, loops, dial, new ReportedChanges(), fatal);
+        var opened = create(identity, Optional.empty());
+        try {
+            return start(opened);
+        } catch (StoreException failed) {
+            if (!mayStandBy(opened)) {
+                throw failed;
+            }
+            LOG.error("{}", failed.getMessage());
+            return standBy(opened);
+        }
+    }
+
+    private Membership create(NodeIdentity identity, Optional<String> standbyReason) throws StoreException {
+        return Membership.open(
+                config, engines, identity, keys, loops, dial, new ReportedChanges(), this::failed, standbyReason);
+    }
+
+    private Membership start(Membership opened) throws StoreException {
+        var identity = opened.identity();
         membership = Optional.of(opened);
-        if (opened.managing()) {
+        if (opened.standby().isPresent()) {
+            services.shut(opened.standby().get());
+        } else if (opened.managing()) {
             services.open(opened.services());
             onManager.accept(opened);
         } else {
@@ -154,6 +179,71 @@ public final class CurrentMembership implements AutoCloseable {
         opened.start();
         LOG.info("node {} of cluster {}", identity.node(), identity.cluster());
         return opened;
+    }
+
+    /** A manager that is still creating its cluster has no certificate, and nothing to continue with. */
+    private boolean mayStandBy(Membership member) {
+        return member.manager().isPresent() && member.credentials().isPresent() && standby.diskIsFull();
+    }
+
+    /** Puts the manager on standby if its store has failed for lack of space. Any other fatal error ends the daemon. */
+    private void failed(String reason, Throwable cause) {
+        var member = membership;
+        if (!(cause instanceof StoreException)
+                || member.filter(this::mayStandBy).isEmpty()) {
+            fatal.exit(reason, cause);
+            return;
+        }
+        LOG.error("{}", reason);
+        CompletableFuture.delayedExecutor(MemberLimits.STAND_BY.toMillis(), TimeUnit.MILLISECONDS)
+                .execute(() -> {
+                    if (isCurrent(member.get())) {
+                        fatal.exit(reason, cause);
+                    }
+                });
+        apply(
+                "put this manager on standby",
+                () -> isCurrent(member.get()) ? Optional.of(standBy(member.get())) : membership);
+    }
+
+    private Membership standBy(Membership manager) throws StoreException {
+        LOG.warn("{}", standby.explanation());
+        services.startAgain();
+        manager.close();
+        var waiting = start(create(manager.identity(), Optional.of(standby.explanation())));
+        Thread.ofVirtual().name("manager-standby").start(() -> {
+            try {
+                if (standby.awaitSpace(() -> isCurrent(waiting))) {
+                    apply("resume this manager", () -> {
+                        if (isCurrent(waiting)) {
+                            LOG.info("the disk has space again; resuming this manager");
+                            reopen(waiting::close, waiting.identity());
+                        }
+                        return membership;
+                    });
+                }
+            } catch (InterruptedException _) {
+                // The daemon is stopping.
+            }
+        });
+        return waiting;
+    }
+
+    private boolean isCurrent(Membership member) {
+        return !closed && membership.equals(Optional.of(member));
+    }
+
+    /** Runs on a separate thread, because the membership that asks for the change must be closed first. */
+    private void apply(String what, Change<Optional<Membership>, RuntimeException> change) {
+        Thread.ofVirtual().name("membership").start(() -> {
+            try {
+                var _ = exclusively(change);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            } catch (StoreException | RuntimeException e) {
+                fatal.exit("cannot " + what + ": " + e.getMessage(), e);
+            }
+        });
     }
 
     /**
@@ -222,13 +312,14 @@ public final class CurrentMembership implements AutoCloseable {
 
     @Override
     public void close() {
+        closed = true;
         departures.close();
         services.shut();
         locked.ifPresent(LockedNode::close);
         membership.ifPresent(Membership::close);
     }
 
-    /** Applies role changes and removals on separate threads, because the membership that reports them must be closed first. */
+    /** Applies role changes and removals. */
     private final class ReportedChanges implements Membership.Changes {
         @Override
         public void role(Node.Role role) {
@@ -267,18 +358,6 @@ public final class CurrentMembership implements AutoCloseable {
                     membership = Optional.empty();
                 }
                 return membership;
-            });
-        }
-
-        private void apply(String what, Change<Optional<Membership>, RuntimeException> change) {
-            Thread.ofVirtual().name("membership").start(() -> {
-                try {
-                    var _ = exclusively(change);
-                } catch (InterruptedException e) {
-                    Thread.currentThread().interrupt();
-                } catch (StoreException | RuntimeException e) {
-                    fatal.exit("cannot " + what + ": " + e.getMessage(), e);
-                }
             });
         }
     }

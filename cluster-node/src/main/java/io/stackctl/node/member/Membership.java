@@ -11,6 +11,8 @@ import io.stackctl.cluster.Revision;
 import io.stackctl.node.agent.Agent;
 import io.stackctl.node.agent.LocalState;
 import io.stackctl.node.agent.Worker;
+import io.stackctl.node.agent.condition.DiskCheck;
+import io.stackctl.node.agent.condition.OverlayCheck;
 import io.stackctl.node.agent.lease.Leases;
 import io.stackctl.node.agent.link.GrpcManagerLink;
 import io.stackctl.node.agent.task.ClusterSockets;
@@ -86,6 +88,10 @@ public final class Membership implements AutoCloseable {
     private final Worker worker;
     private final OwnCertificate certificate;
     private final Optional<ManagerRole> manager;
+
+    /** Why this node, although it is a manager, runs without its {@link #manager} components. */
+    private final Optional<String> standby;
+
     private final KnownManagers managers;
     private final NodeEndpoint endpoint;
     private final JoinConnectivityCheck firstPackets;
@@ -116,19 +122,22 @@ public final class Membership implements AutoCloseable {
             CertificateFiles certificates,
             Optional<NodeCredentials> found,
             Changes changes,
-            FatalExit fatal)
+            FatalExit fatal,
+            Optional<String> standby)
             throws IOException {
+        this.standby = standby.filter(_ -> manages(found));
         this.identity = identity;
         var owner = new Owner(identity.cluster(), identity.node());
         this.runtime = engines.apply(owner);
         this.retries = Executors.newSingleThreadScheduledExecutor(
                 Thread.ofVirtual().name("network-retries").factory());
         var tunnels = new Tunnels(identity.node(), identity.dataPath(), this::clusterHosts);
+        var dns = new DnsServer(loops, DnsSettings.standard(RESOLV_CONF), runtime::nameServers);
         this.network = new NodeNetwork(
                 tunnels,
                 new Firewall(identity.node()),
                 new ClientPathFile(DataFiles.clientPath(config.dataDirectory())),
-                new DnsServer(loops, DnsSettings.standard(RESOLV_CONF), runtime::nameServers),
+                dns,
                 new IngressProxy(loops, IngressSettings.standard()),
                 runtime::rank,
                 retries);
@@ -146,14 +155,14 @@ public final class Membership implements AutoCloseable {
                 new ClusterSockets(config.engine(), config.dockerSocket()),
                 new UsedVolumes(DataFiles.volumes(config.dataDirectory()), runtime.volumes()));
         this.certificate = new OwnCertificate(loops, found);
-        this.manager = manages(found)
+        this.manager = manages(found) && standby.isEmpty()
                 ? Optional.of(new ManagerRole(
                         config, identity, keys, certificates, certificate, new ImageDigests(runtime::lookUp), fatal))
                 : Optional.empty();
         this.managers = new KnownManagers(
                 config.dataDirectory().resolve(MANAGERS),
                 certificate::dialer,
-                manager.map(_ -> dial.get()),
+                manages(found) ? Optional.of(dial.get()) : Optional.empty(),
                 certificate::told);
         this.firstPackets = new JoinConnectivityCheck(identity.node(), managers, tunnels::leadAnywhere);
         this.agent = new Agent(
@@ -177,10 +186,18 @@ public final class Membership implements AutoCloseable {
         this.lostAddress = new LostAddressCheck(
                 identity, DataFiles.seenAddress(config.dataDirectory()), LostAddressCheck::isOfThisHost);
         watchHostNetwork();
+        var disk = new DiskCheck(config.dataDirectory(), runtime);
+        agent.conditions().watch(NodeCondition.Kind.DISK_LOW, disk::low);
+        agent.conditions().watch(NodeCondition.Kind.DISK_FULL, disk::full);
+        agent.conditions().watch(NodeCondition.Kind.DNS, dns::upstreamProblem);
+        agent.conditions()
+                .watch(
+                        NodeCondition.Kind.OVERLAY,
+                        new OverlayCheck(agent::transit, identity.address().port()));
         agent.onRemoved(() -> changes.removed(identity.node()));
         var control = manager.map(ManagerRole::control);
         var news = new CertificateChangeListener(
-                manager.isPresent() ? identity.incarnation() : 0, changes::role, agent::certified);
+                manages(found) ? identity.incarnation() : 0, changes::role, agent::certified);
         var renewal = new RenewalCall(identity.node(), control, managers);
         this.endpoint = new NodeEndpoint(identity, loops, certificates, certificate, control, renewal, news);
     }
@@ -224,14 +241,16 @@ public final class Membership implements AutoCloseable {
             EventLoops loops,
             Supplier<ManagedChannel> dial,
             Changes changes,
-            FatalExit fatal)
+            FatalExit fatal,
+            Optional<String> standby)
             throws StoreException {
         try {
             var files = SecretFiles.at(new SecretsDirectory(config.runDirectory()).prepare(), new TmpfsMount());
             var certificates = certificates(config, keys);
             var found = certificates.read();
             var next = found.isPresent() ? ManagerLogDirectory.prepared(config, identity, keys, found.get()) : identity;
-            return new Membership(config, engines, next, keys, loops, dial, files, certificates, found, changes, fatal);
+            return new Membership(
+                    config, engines, next, keys, loops, dial, files, certificates, found, changes, fatal, standby);
         } catch (TrustException e) {
             throw new StoreException(String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
@@ -259,9 +278,14 @@ public final class Membership implements AutoCloseable {
         return certificate.credentials();
     }
 
-    /** Describes any problem with the node's certificate, and the remedy. */
+    /** Describes standby or any problem with the node's certificate, and the remedy. */
     public Optional<String> problem() {
-        return certificate.problem();
+        return standby.or(certificate::problem);
+    }
+
+    /** Present while this manager only runs its agent; see {@link ManagerStandby}. */
+    Optional<String> standby() {
+        return standby;
     }
 
     /** Returns the node's certificate if it is no longer valid. */
@@ -279,15 +303,19 @@ public final class Membership implements AutoCloseable {
         if (manager.isPresent()) {
             manager.get().start();
         }
-        endpoint.start();
+        if (standby.isPresent()) {
+            endpoint.startWithoutPort();
+        } else {
+            endpoint.start();
+        }
     }
 
-    /** Whether this node is a manager. */
+    /** Whether this node is a manager, even on standby. */
     public boolean managing() {
-        return manager.isPresent();
+        return manager.isPresent() || standby.isPresent();
     }
 
-    /** Empty on a worker. */
+    /** Empty on a worker and on a manager on standby. */
     public Optional<ControlPlane> manager() {
         return manager.map(ManagerRole::control);
     }
@@ -314,7 +342,8 @@ public final class Membership implements AutoCloseable {
 
     /** Continues the cluster with this node as the only manager. */
     public RecoverClusterReply recover(RequestId id) throws StatusException, InterruptedException {
-        return manager.orElseThrow().recover(id);
+        return manager.orElseThrow(() -> DaemonRefusals.of(standby.orElseThrow()))
+                .recover(id);
     }
 
     /** Whether the cluster is initialized. A manager without the first transaction was stopped during init. */
@@ -348,7 +377,7 @@ public final class Membership implements AutoCloseable {
                 .setManager(managing())
                 .addAllManagerAddresses(managers.known());
         manager.ifPresent(role -> ManagerStatus.add(reply, identity.node(), role.state()));
-        certificate.problem().or(lostAddress::problem).ifPresent(reply::setProblem);
+        problem().or(lostAddress::problem).ifPresent(reply::setProblem);
         EngineStatus.add(reply, runtime);
     }
 

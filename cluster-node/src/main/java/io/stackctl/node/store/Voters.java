@@ -47,9 +47,18 @@ final class Voters implements Quorum {
 
     @Override
     public List<Peer> counting() {
-        return history.counting(((NodeImpl) node).getLastCommittedIndex())
+        return history.counting(committed())
                 .map(ids -> ids.stream().map(Peer::of).toList())
                 .orElseGet(this::voters);
+    }
+
+    /** A node that has failed or is shutting down reports no index. No pending change then counts as committed. */
+    private long committed() {
+        try {
+            return ((NodeImpl) node).getLastCommittedIndex();
+        } catch (IllegalStateException inactive) {
+            return 0;
+        }
     }
 
     /** If the other manager is still a voter, the recovery did not complete. */

@@ -5,8 +5,6 @@ import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeCondition;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 
 /** Reports the conditions that the nodes' agents have found. */
 final class ConditionChecks {
@@ -23,17 +21,6 @@ final class ConditionChecks {
         }
         boolean allReport = nodes.stream().allMatch(node -> node.description().formats() >= NodeCondition.FORMAT);
         return found.isEmpty() && allReport ? List.of(Finding.ok("conditions", "no node reports a problem")) : found;
-    }
-
-    /** For a node that cannot ask a manager. */
-    static List<Finding> ofThisNode(Map<NodeCondition.Kind, String> problems) {
-        var shown = new TreeMap<>(problems);
-        if (shown.containsKey(NodeCondition.Kind.DISK_FULL)) {
-            shown.remove(NodeCondition.Kind.DISK_LOW);
-        }
-        return shown.entrySet().stream()
-                .map(problem -> finding("this node", problem.getKey(), problem.getValue()))
-                .toList();
     }
 
     /** A message has the form "what is wrong; what to do". */

@@ -158,6 +158,10 @@ public final class DoctorCommand implements Callable<Integer> {
             return List.of(Finding.ok(
                     "cluster", "this node is a worker; run stackctl doctor on a manager to check the cluster"));
         }
+        if (status.swarm().isEmpty() && !status.problem().isEmpty()) {
+            // A manager on standby cannot check the cluster, and its problem is already listed.
+            return List.of();
+        }
         try {
             var nodes = client.nodes();
             var found = new ArrayList<>(new ClusterChecks(nodes).run(ClusterChecks.Reach::byTcp));

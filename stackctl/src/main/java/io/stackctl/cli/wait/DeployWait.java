@@ -8,6 +8,7 @@ import io.stackctl.cli.client.StackStatus;
 import io.stackctl.cli.command.CommandContext;
 import io.stackctl.cli.command.ExitCode;
 import io.stackctl.cli.command.Interruption;
+import io.stackctl.cli.listing.NodeConditions;
 import io.stackctl.cli.listing.OutOfSyncNodes;
 import io.stackctl.cli.output.Durations;
 import io.stackctl.cli.progress.Expectation;
@@ -186,18 +187,22 @@ public final class DeployWait {
             say(Expectation.unchanged(expected.unchecked()));
         }
         printer.end();
-        nameNodesBehind();
+        warnOfNodes();
         printer.over(Optional.empty());
         return ExitCode.SUCCESS;
     }
 
-    /** Warns about out-of-sync nodes, whose clients may not reach the deployed version. */
-    private void nameNodesBehind() {
-        last.ifPresent(status -> OutOfSyncNodes.warnings(status.nodes()).forEach(context::tell));
+    /** Warns about nodes whose clients may not reach the deployed version, or whose tasks may not work. */
+    private void warnOfNodes() {
+        last.ifPresent(status -> {
+            OutOfSyncNodes.warnings(status.nodes()).forEach(context::tell);
+            NodeConditions.warnings(status.nodes(), status.services()).forEach(context::tell);
+        });
     }
 
     private ExitCode canary(String how) {
         countRepeats("");
+        warnOfNodes();
         context.tell("canary of " + awaited.name() + " is serving: " + how + ". Continue with: stackctl promote "
                 + awaited.name() + ", or roll back with: stackctl abort " + awaited.name());
         printer.over(Optional.empty());
@@ -215,6 +220,7 @@ public final class DeployWait {
 
     private Optional<ExitCode> end(ExitCode code, String why, List<String> next) {
         countRepeats(why);
+        warnOfNodes();
         context.tell(why);
         next.forEach(context::tell);
         over(why);
@@ -225,7 +231,7 @@ public final class DeployWait {
         String missing =
                 last.map(status -> awaited.view(status, expected).waitingFor()).orElse("");
         countRepeats("");
-        nameNodesBehind();
+        warnOfNodes();
         String why = "timeout after " + Durations.brief(limit.orElse(Duration.ZERO)) + ": " + awaited.name()
                 + " has not converged" + (missing.isEmpty() ? "" : ", still waiting for " + missing);
         context.tell(why + "; the rollout continues in the cluster. Follow it with: " + awaited.follow());

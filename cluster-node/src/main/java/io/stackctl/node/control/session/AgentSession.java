@@ -2,6 +2,7 @@ package io.stackctl.node.control.session;
 
 import io.grpc.Status;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.NodeCondition;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Revision;
 import io.stackctl.node.control.containment.Activity;
@@ -38,10 +39,6 @@ import java.util.function.Function;
  */
 /** The manager's side of one node's session: a sending thread, and the acknowledgements that the node returns. */
 public final class AgentSession {
-    private static final ManagerMessage HEARTBEAT = ManagerMessage.newBuilder()
-            .setHeartbeat(Heartbeat.getDefaultInstance())
-            .build();
-
     /** Nodes with an older log format give up on a manager after {@link Limits#MANAGER_SILENCE}, whatever the interval. */
     private static final int SLOW_HEARTBEAT_FORMAT = 7;
 
@@ -316,7 +313,8 @@ public final class AgentSession {
     /** Never blocks. If the stream is full, the data that is still on its way shows the node that the manager is alive. */
     private void sendHeartbeatIfDue() throws InterruptedException {
         if (!untilHeartbeat().isPositive()) {
-            outbox.send(HEARTBEAT, Duration.ZERO);
+            var heartbeat = Heartbeat.newBuilder().setNow(formats < NodeCondition.FORMAT ? 0 : Nanos.of(Instant.now()));
+            outbox.send(ManagerMessage.newBuilder().setHeartbeat(heartbeat).build(), Duration.ZERO);
             beatAt = System.nanoTime();
         }
     }

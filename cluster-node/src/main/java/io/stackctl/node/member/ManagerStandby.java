@@ -1,0 +1,40 @@
+package io.stackctl.node.member;
+
+import io.stackctl.node.io.DiskUsage;
+import io.stackctl.node.store.StoreLimits;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.function.BooleanSupplier;
+
+/**
+ * The rules for a manager whose Raft store has run out of disk space. It closes the store and continues as an agent, so
+ * that its containers keep DNS and load balancing, and opens the store again when there is space.
+ */
+record ManagerStandby(Path dataDirectory) {
+    /** The error for requests that need a manager. */
+    String explanation() {
+        return "this manager is on standby because the disk that holds " + dataDirectory
+                + " is full; delete files there, and it resumes by itself";
+    }
+
+    /** Whether a failure of the store is attributed to the disk. A disk that cannot be measured is another failure. */
+    boolean diskIsFull() {
+        try {
+            var usage = DiskUsage.of(dataDirectory);
+            return usage.full() || usage.freeBytes() < StoreLimits.DISK_FULL_BYTES;
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
+    /** Returns false if standby has ended for another reason. */
+    boolean awaitSpace(BooleanSupplier waiting) throws InterruptedException {
+        while (waiting.getAsBoolean()) {
+            Thread.sleep(MemberLimits.SPACE_POLL);
+            if (!diskIsFull()) {
+                return true;
+            }
+        }
+        return false;
+    }
+}
