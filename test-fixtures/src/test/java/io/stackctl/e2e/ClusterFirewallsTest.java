@@ -1,5 +1,11 @@
 package io.stackctl.e2e;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.fixtures.Await;
+import io.stackctl.fixtures.Commands;
+import io.stackctl.fixtures.FreePorts;
+import io.stackctl.fixtures.lab.Fabric;
 import io.stackctl.fixtures.lab.PackageLayer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** DNS and published ports work on a host whose firewall allows the traffic that the manual lists. */
+/** DNS, published ports and outbound traffic work on a host whose firewall allows the traffic that the manual lists. */
 @Tag("cluster")
 class ClusterFirewallsTest {
     @RegisterExtension
@@ -38,6 +44,26 @@ class ClusterFirewallsTest {
         guarded.host().run(packages.within(folder, lines));
     }
 
+    /** Outbound traffic depends on the engine's rules, not on the daemon's. */
+    private void awaitOutboundTraffic() {
+        guarded.write("index.html", "outside\n");
+        int port = FreePorts.next();
+        var _ = cluster.lab()
+                .fabric()
+                .startOutside("%s httpd -f -p %d -h %s"
+                        .formatted(
+                                Commands.path("busybox", "busybox-static"),
+                                port,
+                                guarded.host().folder()));
+        Await.until(
+                "a task reaches a host outside the cluster",
+                LabCluster.LIMIT,
+                () -> LabTask.of(guarded, "demo_client")
+                        .ask(Fabric.OUTSIDE + ":" + port)
+                        .contains("outside"));
+        assertThat(guarded.log()).content().doesNotContain("node condition firewall", "node condition forwarding");
+    }
+
     @Test
     void behindUfw() throws IOException {
         var ufw = PackageLayer.with("ufw");
@@ -45,6 +71,7 @@ class ClusterFirewallsTest {
         ways.await(cluster.member(1));
         run(ufw, "ufw reload");
         ways.await(cluster.member(1));
+        awaitOutboundTraffic();
     }
 
     /** The engine starts after firewalld, as it does at boot, and puts its bridges into its own zone. */
@@ -65,5 +92,6 @@ class ClusterFirewallsTest {
         ways.await(cluster.member(1));
         run(firewalld, "firewall-cmd --reload");
         ways.await(cluster.member(1));
+        awaitOutboundTraffic();
     }
 }
