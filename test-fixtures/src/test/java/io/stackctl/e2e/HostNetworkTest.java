@@ -139,6 +139,8 @@ class HostNetworkTest {
         second.host().setNetwork("nft flush ruleset");
 
         awaitEvent("host2.*firewall: " + problem);
+        assertThat(first.run("doctor", "-o", "table").out())
+                .containsPattern("(?m)^(warn|fail) +node host2 .*" + problem);
 
         assertThat(task(second).ask("web")).as("the daemon's own rules").doesNotContain(LabTask.NOBODY);
 

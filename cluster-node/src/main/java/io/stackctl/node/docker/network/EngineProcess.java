@@ -85,9 +85,12 @@ record EngineProcess(Path folder, List<String> arguments, JsonNode file) {
         return isEngine(folder);
     }
 
-    /** Whether the engine installs firewall rules, which is the default. */
+    /** Whether the engine installs its usual firewall rules, including NAT for new networks. */
     boolean managesFirewall() {
-        return file.path("iptables").asBoolean(true)
+        var defaults = file.path("default-network-opts") + " " + arguments;
+        return !defaults.contains("enable_ip_masquerade")
+                && !defaults.contains("gateway_mode_ipv4")
+                && file.path("iptables").asBoolean(true)
                 && arguments.stream().noneMatch(argument -> argument.matches("(?i)--iptables=(0|f|false)"));
     }
 

@@ -67,6 +67,9 @@ class EngineResolverTest {
         assertThat(managesFirewall(7, "-H fd://")).isTrue();
         assertThat(resolver.managesFirewall()).as("after it has exited").isFalse();
         assertThat(managesFirewall(8, "--iptables=false")).isFalse();
+        assertThat(managesFirewall(
+                        10, "--default-network-opt bridge=com.docker.network.bridge.gateway_mode_ipv4=routed"))
+                .isFalse();
         write("etc/docker/daemon.json", "{\"iptables\": false}");
         assertThat(managesFirewall(9, "-H fd://")).isFalse();
     }
