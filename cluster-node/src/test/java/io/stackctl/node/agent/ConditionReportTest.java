@@ -17,7 +17,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -97,8 +96,12 @@ class ConditionReportTest {
     private void awaitProblems(Map<Kind, String> expected) {
         Await.until("the agent reports " + expected, LIMIT, () -> {
             bench.clock.pass(Duration.ofSeconds(1));
-            return latest().equals(Optional.of(new ConditionReport(expected, Set.of(Kind.ROUTES))));
+            return latest().filter(report -> !report.undecided().contains(Kind.DNS))
+                    .map(ConditionReport::problems)
+                    .equals(Optional.of(expected));
         });
+        // The agent's own checks, such as that of the clock, may be undecided too.
+        assertThat(latest().orElseThrow().undecided()).as("a broken check").contains(Kind.ROUTES);
     }
 
     private Optional<ConditionReport> latest() {
