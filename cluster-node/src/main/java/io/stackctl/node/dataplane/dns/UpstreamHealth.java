@@ -14,8 +14,8 @@ import java.util.stream.Collectors;
 
 /**
  * Tells from the containers' own queries whether the host's resolvers have stopped responding. It sends queries of its
- * own only while all of them are silent. Resolvers that have never responded are no problem, because a host without
- * internet access often lists some. Thread-safe.
+ * own only while all of them are silent. Resolvers that have never responded are neither probed nor a problem, because a
+ * host without internet access often lists some. Thread-safe.
  */
 final class UpstreamHealth {
     /** Asks for the root's name servers without recursion, which a resolver answers or refuses by itself. */
@@ -57,14 +57,16 @@ final class UpstreamHealth {
         if (!silent.containsAll(current)) {
             return Optional.empty();
         }
+        if (!everAnswered) {
+            // Only further queries of tasks keep the result undecided.
+            silent.clear();
+            throw new IOException("the host's DNS servers have not responded since the daemon started");
+        }
         for (var server : current) {
             if (responds(server)) {
                 silent.remove(server);
                 return Optional.empty();
             }
-        }
-        if (!everAnswered) {
-            throw new IOException("the host's DNS servers have not responded since the daemon started");
         }
         return Optional.of("the host's DNS servers no longer respond ("
                 + current.stream()

@@ -128,4 +128,15 @@ final class UpstreamTest {
             throw new AssertionError(unknown);
         }
     }
+
+    @Test
+    void resolversThatHaveNeverRespondedAreNotProbed() throws IOException {
+        assertThat(ask(PLAIN_CLIENT)).isEmpty();
+
+        try (var resolver = FakeResolver.saying(at(OF_HOST), "192.0.2.1")) {
+            assertThatIOException().isThrownBy(server::upstreamProblem);
+            assertThat(server.upstreamProblem()).as("no task has asked since").isEmpty();
+            assertThat(resolver.asked()).isEmpty();
+        }
+    }
 }
