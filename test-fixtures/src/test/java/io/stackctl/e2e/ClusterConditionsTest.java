@@ -51,6 +51,14 @@ class ClusterConditionsTest {
                             "overlay"));
             awaitStandby(full);
             assertThat(cluster.leader()).isNotSameAs(full);
+            // This is too little for the store, but more than the threshold of the condition.
+            full.host().run("truncate -s -4M " + data(full.host()).resolve("filler"));
+            Await.until(
+                    "the disk counts as full during standby",
+                    LIMIT,
+                    () -> healthy.run("node", "ls")
+                            .all()
+                            .contains(full.name() + " has a problem: disk-full: " + STANDBY));
             assertThat(full.run("swarm", "leave").code())
                     .as("it is still a manager")
                     .isNotZero();

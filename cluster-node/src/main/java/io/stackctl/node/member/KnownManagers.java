@@ -5,10 +5,12 @@ import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.stackctl.node.agent.link.ManagerChannels;
 import io.stackctl.node.control.loop.ProbeResult;
+import io.stackctl.node.store.DurableFiles;
 import io.stackctl.node.trust.Dialer;
 import io.stackctl.node.trust.PeerAddress;
 import io.stackctl.wire.proto.Standing;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,6 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,6 +38,7 @@ public final class KnownManagers implements ManagerChannels, AutoCloseable {
     private final Optional<ManagedChannel> home;
     private final Consumer<Standing> onStanding;
     private List<PeerAddress> addresses;
+    private volatile boolean unsaved;
     private Optional<PeerAddress> leader = Optional.empty();
     private Optional<PeerAddress> dialled = Optional.empty();
     private Optional<ManagedChannel> channel = Optional.empty();
@@ -63,7 +67,9 @@ public final class KnownManagers implements ManagerChannels, AutoCloseable {
     /** Saves the list for a node that has just joined. */
     public static void write(Path file, List<PeerAddress> addresses) throws IOException {
         Files.createDirectories(file.toAbsolutePath().resolveSibling("."));
-        Files.write(file, addresses.stream().map(PeerAddress::toString).toList());
+        // A full disk must not empty the list: after a restart, a worker could never find its cluster again.
+        var lines = addresses.stream().map(address -> address + "\n").collect(Collectors.joining());
+        DurableFiles.replace(file, lines.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Returns the last known manager addresses, as HOST:PORT. */
@@ -172,10 +178,24 @@ public final class KnownManagers implements ManagerChannels, AutoCloseable {
             return;
         }
         addresses = newest;
+        unsaved = true;
+        save().ifPresent(failure -> LOG.warn("cannot save the list of managers: {}; retrying", failure.toString()));
+    }
+
+    /** Repeats a write of the list that has failed. Otherwise it does not wait for the lock, which a probe can hold. */
+    void retrySave() {
+        if (unsaved) {
+            var _ = save();
+        }
+    }
+
+    private synchronized Optional<IOException> save() {
         try {
-            write(file, newest);
+            write(file, addresses);
+            unsaved = false;
+            return Optional.empty();
         } catch (IOException failure) {
-            LOG.warn("cannot save the list of managers: {}", failure.toString());
+            return Optional.of(failure);
         }
     }
 

@@ -38,7 +38,7 @@ public final class MemberLimits {
      */
     static final Duration OWN_NODE = Duration.ofSeconds(5);
 
-    /** How often a manager on standby checks whether its disk has space again. */
+    /** How often a node whose writes have failed checks whether its disk has space again. */
     static final Duration SPACE_POLL = Duration.ofSeconds(2);
 
     /** How long a failed Raft store may take to close before the daemon exits instead. */

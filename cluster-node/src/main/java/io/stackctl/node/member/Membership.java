@@ -183,12 +183,18 @@ public final class Membership implements AutoCloseable {
                 PollIntervals.TUNNELS.toMillis(),
                 PollIntervals.TUNNELS.toMillis(),
                 TimeUnit.MILLISECONDS);
+        var _ = retries.scheduleWithFixedDelay(
+                managers::retrySave,
+                MemberLimits.SPACE_POLL.toMillis(),
+                MemberLimits.SPACE_POLL.toMillis(),
+                TimeUnit.MILLISECONDS);
         this.lostAddress = new LostAddressCheck(
                 identity, DataFiles.seenAddress(config.dataDirectory()), LostAddressCheck::isOfThisHost);
         watchHostNetwork();
         var disk = new DiskCheck(config.dataDirectory(), runtime);
-        agent.conditions().watch(NodeCondition.Kind.DISK_LOW, disk::low);
-        agent.conditions().watch(NodeCondition.Kind.DISK_FULL, disk::full);
+        // Closing the store frees a little space, but the disk counts as full for as long as standby lasts.
+        agent.conditions().watch(NodeCondition.Kind.DISK_LOW, () -> disk.low().or(this::standby));
+        agent.conditions().watch(NodeCondition.Kind.DISK_FULL, () -> standby().isPresent() ? standby() : disk.full());
         agent.conditions().watch(NodeCondition.Kind.DNS, dns::upstreamProblem);
         agent.conditions()
                 .watch(

@@ -25,6 +25,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -206,6 +207,20 @@ class KnownManagersTest {
                 assertLeadsThere(managers.current());
                 managers.failed(Optional.empty());
             }
+        }
+    }
+
+    @Test
+    void aFailedWriteKeepsTheSavedListAndIsRepeated() throws IOException {
+        var file = folder.resolve("managers");
+        try (var managers = known(Optional.empty())) {
+            var obstacle = Files.createDirectories(folder.resolve("managers.new/obstacle"));
+            managers.told(Standing.newBuilder().addManagers(address()).build());
+            assertThat(Files.readAllLines(file)).containsExactly(OWN.toString(), address());
+
+            Files.delete(obstacle);
+            managers.retrySave();
+            assertThat(Files.readAllLines(file)).containsExactly(address());
         }
     }
 }
