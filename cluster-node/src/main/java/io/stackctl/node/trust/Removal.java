@@ -18,6 +18,12 @@ public final class Removal {
      * joined recently, or after the backup that the cluster was restored from.
      */
     public static StatusException refusal(NodeId node, ClusterState state) {
+        if (state.settings().id().isEmpty() && !state.settings().removedNodes().containsKey(node)) {
+            // The first manager leads a moment before it has added its own node.
+            return Status.UNAVAILABLE
+                    .withDescription("the cluster is still being initialized")
+                    .asException();
+        }
         var trailers = new Metadata();
         if (state.settings().removedNodes().containsKey(node)) {
             trailers.put(

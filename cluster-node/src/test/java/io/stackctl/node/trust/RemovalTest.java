@@ -24,4 +24,10 @@ class RemovalTest {
                 .isEqualTo(Status.Code.UNAVAILABLE);
         assertThat(Removal.refusalOfForwardedCall(MANAGER, removed)).hasMessageContaining("was removed from swarm");
     }
+
+    @Test
+    void theFirstNodeIsNotCalledRemovedBeforeItsClusterExists() {
+        assertThat(Removal.refusal(MANAGER, ClusterState.EMPTY))
+                .hasMessage("UNAVAILABLE: the cluster is still being initialized");
+    }
 }
