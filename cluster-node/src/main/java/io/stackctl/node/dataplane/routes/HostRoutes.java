@@ -4,6 +4,8 @@ import io.stackctl.cluster.NetworkId;
 import io.stackctl.node.dataplane.tunnel.HostProgram;
 import io.stackctl.node.dataplane.tunnel.Tunnels;
 import io.stackctl.node.docker.network.Bridge;
+import io.stackctl.spec.Ipv6Address;
+import io.stackctl.spec.Ipv6Subnet;
 import io.stackctl.spec.Subnet;
 import io.stackctl.view.NetworkAssignment;
 import java.io.IOException;
@@ -57,9 +59,53 @@ public final class HostRoutes {
 
     /** Describes a route or rule that takes the packets of one of the node's networks or of the routing mesh. */
     public Optional<String> conflict(List<NetworkAssignment> networks) throws IOException {
+        var sorted = networks.stream()
+                .sorted(Comparator.comparing(network -> network.spec().name()))
+                .toList();
+        var found = ipv4Conflict(sorted);
+        return found.isPresent() ? found : ipv6Conflict(sorted);
+    }
+
+    /** Asks the kernel for one address of each subnet, which finds routes that cover the whole subnet. */
+    private Optional<String> ipv6Conflict(List<NetworkAssignment> networks) throws IOException {
+        var program = ip.get();
+        if (program.isEmpty()
+                || networks.stream().allMatch(network -> network.ipv6().isEmpty())) {
+            return Optional.empty();
+        }
+        var main = program.get().list("-6", "-oneline", "route", "show", "table", "main");
+        for (var network : networks) {
+            var device = " dev " + Bridge.name(network.id()) + " ";
+            // A node without IPv6 creates the bridge without the subnet.
+            var subnet = network.ipv6()
+                    .filter(wanted -> main.lines()
+                            .anyMatch(route -> route.contains(device)
+                                    && Ipv6Subnet.parse(route.split(" ", 2)[0]).equals(Optional.of(wanted))));
+            if (subnet.isEmpty()) {
+                continue;
+            }
+            var address = subnet.get().beside(network.subnet().base());
+            if (!route(program.get(), address).contains(device)) {
+                return Optional.of(
+                        "an IPv6 route or rule takes the packets of network %s (%s); remove it, or if it is outside the main table, run: ip -6 rule add to %2$s lookup main priority 1"
+                                .formatted(network.spec().name(), subnet.get()));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Empty if a route or rule rejects the address. */
+    private static String route(HostProgram ip, Ipv6Address address) throws IOException {
+        try {
+            return ip.list("-6", "-oneline", "route", "get", address.toString());
+        } catch (HostProgram.Refusal _) {
+            return "";
+        }
+    }
+
+    private Optional<String> ipv4Conflict(List<NetworkAssignment> networks) throws IOException {
         var policy = read();
         return networks.stream()
-                .sorted(Comparator.comparing(network -> network.spec().name()))
                 .flatMap(network -> conflict(
                         policy,
                         Bridge.name(network.id()),

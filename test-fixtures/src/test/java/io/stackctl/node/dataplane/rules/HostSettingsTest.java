@@ -6,6 +6,7 @@ import io.stackctl.cluster.NetworkId;
 import io.stackctl.node.dataplane.routes.HostRoutes;
 import io.stackctl.node.docker.network.Bridge;
 import io.stackctl.spec.Ipv4Address;
+import io.stackctl.spec.Ipv6Subnet;
 import io.stackctl.spec.NetworkSpec;
 import io.stackctl.spec.Subnet;
 import io.stackctl.view.NetworkAssignment;
@@ -57,6 +58,34 @@ class HostSettingsTest {
         assertThat(routes.outsideMainTable(List.of(ID.value())))
                 .extracting(Object::toString)
                 .containsExactly("10.0.0.0/12");
+    }
+
+    @Test
+    void aVpnRouteThatTakesOnlyIpv6IsReportedToo() throws IOException {
+        var routes = new HostRoutes(() -> Optional.of(hosts.program("h1", "ip", "iproute2")));
+        var plain = network(false).getFirst();
+        var networks = List.of(new NetworkAssignment(
+                ID,
+                plain.spec(),
+                plain.subnet(),
+                plain.gateway(),
+                Optional.empty(),
+                Optional.empty(),
+                Ipv6Subnet.parse("fd00:7::/64")));
+        hosts.run("h1", """
+                echo 0 > /proc/sys/net/ipv6/conf/all/disable_ipv6
+                ip -6 route add default dev eth0 table 52; ip -6 rule add priority 5270 lookup 52
+                """);
+        assertThat(routes.conflict(networks)).as("the bridge has no IPv6").isEmpty();
+
+        hosts.run("h1", "ip -6 address add fd00:7::a07:f1/64 dev " + BRIDGE + " nodad");
+        var conflict = routes.conflict(networks).orElseThrow();
+        assertThat(conflict).contains("takes the packets of network shop (fd00:7::/64)");
+        hosts.run("h1", "ip -6 route replace unreachable default table 52");
+        assertThat(routes.conflict(networks)).contains(conflict);
+
+        hosts.run("h1", conflict.replaceFirst(".* run: ", ""));
+        assertThat(routes.conflict(networks)).isEmpty();
     }
 
     @Test
