@@ -4,16 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.Commands;
+import io.stackctl.fixtures.engine.TestEngine;
+import io.stackctl.fixtures.engine.TestImages;
 import io.stackctl.fixtures.node.WebhookReceiver;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three manager daemons on this host, without an engine, and webhooks on the loopback interface. */
+/** Three manager daemons on this host, and webhooks on the loopback interface. */
 @Tag("cluster")
 class NotificationsTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -79,6 +84,80 @@ class NotificationsTest {
             assertNoFileContainsTheUrl();
             assertThat(last.ask("notify", "rm", "team").output()).contains("team");
             assertThat(last.ask("notify", "ls", "-q").output()).isEmpty();
+        }
+    }
+
+    @Test
+    void problemsOfServicesBeginUnderOneLeaderAndEndUnderTheNext() throws Exception {
+        var none = "unix://" + root.resolve("no-engine.sock");
+        try (var engine = TestEngine.start();
+                var receiver = new WebhookReceiver();
+                var first = Installation.founded(root, none);
+                var second = Installation.alone(root, none);
+                var third = Installation.alone(root, engine.host())) {
+            ManagersTest.join(first, second);
+            ManagersTest.join(first, third);
+            ManagersTest.awaitManagers(second, 1, 2);
+            first.ask(receiver.url().getBytes(StandardCharsets.UTF_8), "notify", "add", "team", "-");
+            var failing = deploy(third, "shop", """
+                    services:
+                      web:
+                        image: %1$s
+                        deploy: {restart_policy: {delay: 100ms}}
+                      backup:
+                        image: %1$s
+                        x-schedule: "* * * * *"
+                        deploy: {mode: replicated-job, restart_policy: {condition: none}}
+                    """.formatted(TestImages.EXIT), "--detach");
+            assertThat(failing.code()).as(failing.all()).isZero();
+            var site = """
+                    services:
+                      web:
+                        image: %s
+                        deploy: {update_config: {monitor: 2s, failure_action: rollback}, rollback_config: {monitor: 1s}}
+                    """;
+            assertThat(deploy(third, "site", site.formatted(TestImages.IDLE)).code())
+                    .isZero();
+            assertThat(deploy(third, "site", site.formatted(TestImages.EXIT)).code())
+                    .isNotZero();
+            var problems = List.of("crash-loop shop_web", "deploy-failed site", "job-failed shop_backup");
+            awaitStatuses(receiver, problems, "firing");
+            awaitDelivered(second);
+
+            assertThat(isLeader(first)).isTrue();
+            var lost = id(first);
+            first.killDaemon();
+            receiver.await("firing node-down/" + lost);
+            assertThat(deploy(third, "site", site.formatted(TestImages.IDLE_2)).code())
+                    .isZero();
+            assertThat(third.ask("rm", "shop").code()).isZero();
+            first.restartDaemon();
+            receiver.await("resolved node-down/" + lost);
+            awaitStatuses(receiver, problems, "firing", "resolved");
+        }
+    }
+
+    private Installation.Ended deploy(Installation manager, String stack, String compose, String... options)
+            throws IOException {
+        var file = Files.writeString(root.resolve(stack + ".yml"), compose);
+        var line = new ArrayList<>(List.of("deploy", "--resolve-image", "never", "-c", file.toString(), stack));
+        line.addAll(1, List.of(options));
+        return manager.ask(line.toArray(String[]::new));
+    }
+
+    /** Waits until each problem, given as {@code KIND SUBJECT}, has been posted with exactly these statuses. */
+    private static void awaitStatuses(WebhookReceiver receiver, List<String> problems, String... statuses) {
+        for (var problem : problems) {
+            // A scheduled run can be a minute away.
+            Await.until(
+                    problem + " is " + List.of(statuses),
+                    LIMIT.multipliedBy(2),
+                    () -> receiver.accepted.stream()
+                            .filter(body -> problem.equals(body.path("kind").asString() + " "
+                                    + body.path("subject").asString()))
+                            .map(body -> body.path("status").asString())
+                            .toList()
+                            .equals(List.of(statuses)));
         }
     }
 

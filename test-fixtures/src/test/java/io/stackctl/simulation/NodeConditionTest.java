@@ -79,6 +79,20 @@ class NodeConditionTest {
     }
 
     @Test
+    void aGlobalTaskOnAFullNodeKeepsRunningAndIsUpdatedOnceThereIsSpace() {
+        deploy(web().mode(new Mode.Global()));
+        var old = world.tasks().stream().map(Task::id).toList();
+        set(FIRST, Kind.DISK_FULL);
+
+        deploy(web().mode(new Mode.Global()).image("good:2"));
+        assertThat(serving()).containsExactlyInAnyOrder(FIRST, SECOND);
+
+        set(FIRST);
+        assertThat(serving()).containsExactlyInAnyOrder(FIRST, SECOND);
+        assertThat(world.tasks()).filteredOn(Task::alive).noneMatch(task -> old.contains(task.id()));
+    }
+
+    @Test
     void aGlobalServiceThatCanRunNowhereIsNotConverged() {
         set(FIRST, Kind.DISK_FULL);
         set(SECOND, Kind.DISK_FULL);

@@ -7,6 +7,7 @@ import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodeCondition;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.Trust;
 import io.stackctl.fixtures.Await;
@@ -104,6 +105,15 @@ public final class ProcessCluster implements AutoCloseable {
     public void loseNode() {
         agent.leave();
         awaitNode(Node.State.DOWN);
+    }
+
+    /** Stops the engine, and waits until the manager has stored the condition. */
+    public void loseEngine() {
+        bench.engine.goDown("the engine was stopped");
+        Await.until("the node has the engine condition", LIMIT.multipliedBy(2), () -> {
+            bench.clock.pass(Duration.ofMillis(100));
+            return store.state().nodes().values().anyMatch(node -> node.has(NodeCondition.Kind.ENGINE));
+        });
     }
 
     private Agent startAgent() throws IOException {

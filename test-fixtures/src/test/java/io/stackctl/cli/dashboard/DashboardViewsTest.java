@@ -77,6 +77,20 @@ class DashboardViewsTest {
     }
 
     @Test
+    void aNodeWhoseEngineStopsShowsTheCondition() throws IOException {
+        dashboard.cluster().loseEngine();
+
+        var condition = awaitEvent(
+                        "cluster",
+                        snapshot -> snapshot.at("/nodes/0/conditions/0/kind")
+                                .asString("")
+                                .equals("engine"))
+                .at("/nodes/0/conditions/0");
+        assertThat(condition.path("message").asString()).contains("Docker Engine is not responding");
+        assertThat(condition.path("since").asLong()).isPositive();
+    }
+
+    @Test
     void anUpdateThatMissesItsDeadlineSaysWhatItWaitedFor() throws IOException {
         dashboard.deploy("demo", """
                 services:
