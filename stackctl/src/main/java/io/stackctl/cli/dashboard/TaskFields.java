@@ -123,7 +123,7 @@ final class TaskFields {
                 .put("node", Value.of(task.node().map(NodeId::value).orElse("")))
                 .put("look", JsonValues.word(look))
                 .put("state", Value.of(state(service, task, look)))
-                .put("why", Value.of(why(task, look, failures)))
+                .put("why", Value.of(why(service, task, look, failures)))
                 .put("since", JsonValues.time(task.status().at()))
                 .put("outdated", Value.of(task.alive() && outdated(service, task)));
     }
@@ -136,14 +136,14 @@ final class TaskFields {
         };
     }
 
-    private String why(Task task, Look look, Map<Slot, Task> failures) {
+    private String why(ServiceState service, Task task, Look look, Map<Slot, Task> failures) {
         return switch (look) {
             case RUNNING -> TaskDescriptions.complaint(task).orElse("");
             case FAILED -> TaskDescriptions.failure(task);
             case STOPPING, ENDED -> task.status().error().orElse("");
             case STARTING, WAITING, UNKNOWN -> {
                 var why = new ArrayList<String>();
-                why.add(TaskDescriptions.waiting(task, now));
+                why.add(TaskDescriptions.waiting(task, service, now));
                 Optional.ofNullable(failures.get(task.slot()))
                         .ifPresent(before -> why.add("previous task: " + TaskDescriptions.failure(before)));
                 why.removeIf(String::isEmpty);
@@ -168,7 +168,7 @@ final class TaskFields {
                 .map(nodes::get)
                 .filter(node -> node.status().state() == Node.State.DOWN)
                 .isPresent();
-        if (down || task.status().halted()) {
+        if (down || (task.status().halted() && task.stopFailure().isEmpty())) {
             return Look.UNKNOWN;
         }
         if (task.going()) {

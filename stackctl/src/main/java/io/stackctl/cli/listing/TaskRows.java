@@ -202,7 +202,7 @@ public final class TaskRows {
                 .put("Node", task.node().map(this::node).orElse(""))
                 .put("DesiredState", Cells.capital(task.desired()))
                 .put("CurrentState", state(task))
-                .put("Error", error(task))
+                .put("Error", error(task, named.service().tasks()))
                 .put("Ports", PortsCell.ofTask(task.status().hostPorts()))
                 .put("Warnings", Cells.oneLine(String.join("; ", warnings(named))))
                 .row();
@@ -239,7 +239,7 @@ public final class TaskRows {
         if (down.isPresent()) {
             return "Unknown (node down) " + Cells.lowerAgo(down.get().updatedAt(), options.now());
         }
-        if (task.status().halted() && task.alive()) {
+        if (task.status().halted() && task.alive() && task.stopFailure().isEmpty()) {
             return "Unknown (engine down) " + Cells.lowerAgo(task.status().at(), options.now());
         }
         boolean pending = task.phase() == Phase.NEW && task.waiting().isPresent();
@@ -248,13 +248,14 @@ public final class TaskRows {
     }
 
     /** Never truncated, because a partial error message is useless. */
-    private String error(Task task) {
+    private String error(Task task, List<Task> others) {
         if (task.rests(options.now())) {
             return "\"next run in " + Durations.brief(Duration.between(options.now(), task.notBefore())) + "\"";
         }
         return task.status()
                 .error()
                 .or(() -> task.alive() ? task.waiting() : Optional.empty())
+                .or(() -> TaskWaits.reason(task, others, options.now()))
                 .map(error -> "\"" + Cells.oneLine(error) + "\"")
                 .orElse("");
     }

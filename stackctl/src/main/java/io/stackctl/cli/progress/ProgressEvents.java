@@ -78,6 +78,12 @@ public final class ProgressEvents {
                                     .orElse("")));
         } else if (task.phase() == Phase.COMPLETE && earlier.map(Task::alive).orElse(true)) {
             found.add(ProgressEvent.of(name, label(task, after.nodes()) + "  completed" + took(task)));
+        } else if (task.stopFailure().isPresent()
+                && !earlier.flatMap(Task::stopFailure).equals(task.stopFailure())) {
+            found.add(ProgressEvent.of(
+                    name,
+                    label(task, after.nodes()) + "  "
+                            + TaskDescriptions.oneLine(task.stopFailure().get())));
         } else if (newlyHeldUp(earlier, task)) {
             String why = task.obstacle().map(TaskDescriptions::oneLine).orElse("");
             found.add(ProgressEvent.of(name, label(task, after.nodes()) + "  pending: " + why));

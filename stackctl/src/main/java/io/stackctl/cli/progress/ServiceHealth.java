@@ -3,6 +3,7 @@ package io.stackctl.cli.progress;
 import io.stackctl.cli.client.Replicas;
 import io.stackctl.cli.client.ServiceState;
 import io.stackctl.cli.client.StackStatus;
+import io.stackctl.cli.listing.TaskWaits;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Progress;
@@ -150,6 +151,7 @@ public record ServiceHealth(Level level, String state, String reason, Optional<T
                             : " was not serving within x-progress-deadline")
                     + task.waiting()
                             .or(task.status()::error)
+                            .or(() -> TaskWaits.reason(task, service.tasks(), now))
                             .map(why -> ": " + TaskDescriptions.oneLine(why))
                             .orElse("");
         }
@@ -160,7 +162,10 @@ public record ServiceHealth(Level level, String state, String reason, Optional<T
                 return unplaced(Level.WARNING).or(this::failedRun);
             }
             var level = replicas.running() == 0 ? Level.FAILED : Level.WARNING;
-            return unplaced(level).or(() -> failing(level)).or(() -> unhealthy(level));
+            return unplaced(level)
+                    .or(() -> unstoppable(level))
+                    .or(() -> failing(level))
+                    .or(() -> unhealthy(level));
         }
 
         private Optional<ServiceHealth> unhealthy(Level level) {
@@ -184,6 +189,15 @@ public record ServiceHealth(Level level, String state, String reason, Optional<T
                                             "cannot start",
                                             task.obstacle().orElseThrow())
                                     .from(task.createdAt())));
+        }
+
+        private Optional<ServiceHealth> unstoppable(Level level) {
+            return newest(task -> task.stopFailure().isPresent())
+                    .map(task -> plain(
+                                    level,
+                                    "cannot stop",
+                                    label(task) + ": " + task.stopFailure().orElseThrow())
+                            .from(task.status().at()));
         }
 
         private Optional<ServiceHealth> failedRun() {

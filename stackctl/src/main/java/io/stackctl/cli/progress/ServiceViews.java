@@ -64,13 +64,13 @@ final class ServiceViews {
     private ServiceView view() {
         if (service.service().removing()) {
             int left = (int) service.tasks().stream().filter(Task::alive).count();
-            return line(Mark.MOVING, "removing", left + (left == 1 ? " task left" : " tasks left"));
+            return line(Mark.MOVING, "removing", left + (left == 1 ? " task left" : " tasks left") + stopFailure());
         }
         if (service.service().stopped()) {
             int left = (int) service.tasks().stream().filter(Task::alive).count();
             return left == 0
                     ? line(Mark.UNCHANGED, "stopped", "")
-                    : line(Mark.MOVING, "stopping", left + (left == 1 ? " task left" : " tasks left"));
+                    : line(Mark.MOVING, "stopping", left + (left == 1 ? " task left" : " tasks left") + stopFailure());
         }
         if (service.spec().schedule().isPresent()) {
             return line(
@@ -235,6 +235,14 @@ final class ServiceViews {
         return line(Mark.MOVING, older ? "updating" : "starting", missing());
     }
 
+    private String stopFailure() {
+        return service.tasks().stream()
+                .flatMap(task -> task.stopFailure().stream())
+                .findFirst()
+                .map(why -> " (" + TaskDescriptions.oneLine(why) + ")")
+                .orElse("");
+    }
+
     /** Describes the first slot that is not done. */
     private String missing() {
         return slots.stream()
@@ -257,7 +265,7 @@ final class ServiceViews {
         }
         var reasons = new ArrayList<String>();
         slot.failure().map(TaskDescriptions::failure).ifPresent(reasons::add);
-        Optional.of(TaskDescriptions.waiting(task, status.at()))
+        Optional.of(TaskDescriptions.waiting(task, service, status.at()))
                 .filter(why -> !why.isEmpty())
                 .ifPresent(reasons::add);
         return slot.label(status.nodes()) + ": " + TaskDescriptions.state(task, service)

@@ -1,6 +1,7 @@
 package io.stackctl.cli.progress;
 
 import io.stackctl.cli.client.ServiceState;
+import io.stackctl.cli.listing.TaskWaits;
 import io.stackctl.cli.output.Durations;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
@@ -91,7 +92,7 @@ public final class TaskDescriptions {
     }
 
     /** Returns what a task is waiting for, or an empty string if it reports nothing. */
-    public static String waiting(Task task, Instant now) {
+    public static String waiting(Task task, ServiceState service, Instant now) {
         if (task.notBefore().isAfter(now) && task.attempts().total() > 0) {
             return "restart " + task.attempts().total() + " in "
                     + Durations.brief(Duration.between(now, task.notBefore()));
@@ -99,7 +100,11 @@ public final class TaskDescriptions {
         if (task.waiting().isPresent()) {
             return oneLine(task.waiting().get());
         }
-        return task.status().error().map(TaskDescriptions::oneLine).orElse("");
+        return task.status()
+                .error()
+                .or(() -> TaskWaits.reason(task, service.tasks(), now))
+                .map(TaskDescriptions::oneLine)
+                .orElse("");
     }
 
     /** Joins the first few names and counts the rest. */

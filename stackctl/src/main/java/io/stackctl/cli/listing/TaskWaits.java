@@ -1,0 +1,53 @@
+package io.stackctl.cli.listing;
+
+import io.stackctl.cluster.Desired;
+import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Task;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+
+/** Explains why a task that has neither an error nor a scheduling obstacle is still not running. */
+public final class TaskWaits {
+    /** Shorter waits are part of every start. */
+    private static final Duration NOTABLE = Duration.ofSeconds(10);
+
+    /** Messages that only repeat the phase. */
+    private static final Set<String> ROUTINE = Set.of("", "created", "prepared", "started");
+
+    private TaskWaits() {}
+
+    /** {@code others} are the tasks of the same service. */
+    public static Optional<String> reason(Task task, List<Task> others, Instant now) {
+        if (!task.staying()
+                || task.node().isEmpty()
+                || task.phase().compareTo(Phase.RUNNING) >= 0
+                || now.isBefore(task.createdAt().plus(NOTABLE))
+                || now.isBefore(task.notBefore())) {
+            return Optional.empty();
+        }
+        var message = task.status().message();
+        if (!ROUTINE.contains(message) && !message.equals(task.phase().name().toLowerCase(Locale.ROOT))) {
+            return Optional.of(message);
+        }
+        if (task.phase() == Phase.READY && task.desired() == Desired.READY) {
+            return others.stream()
+                    .filter(other -> other.slot().equals(task.slot()) && other.alive() && !other.staying())
+                    .findFirst()
+                    .map(old -> "waiting for task " + old.id() + " to stop"
+                            + old.status().error().map(error -> ": " + error).orElse(""));
+        }
+        if (now.isBefore(task.status().at().plus(NOTABLE))) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                switch (task.phase()) {
+                    case PREPARING -> "waiting for the engine to create its container";
+                    case STARTING -> "waiting for its container to start and become healthy";
+                    default -> "waiting for its node to respond";
+                });
+    }
+}
