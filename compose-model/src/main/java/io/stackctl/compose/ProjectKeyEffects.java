@@ -30,11 +30,6 @@ final class ProjectKeyEffects {
             "cpuset", "set `deploy.resources.limits.cpus`",
             "memswap_limit", "configure swap on the host");
 
-    private static final Map<String, String> NAMESPACES = Map.of(
-            "network_mode", "connect the services over a network, or run both programs in one container",
-            "ipc", "use `host` in both services, and constrain them to one node",
-            "pid", "use `host`, and constrain both services to one node");
-
     private final Set<String> builtImages = new HashSet<>();
     private final Diagnostics.Collector diagnostics;
 
@@ -62,18 +57,12 @@ final class ProjectKeyEffects {
             }
         } else if (IGNORED.containsKey(key)) {
             report(span, Code.IGNORED_KEY, "`" + key + "` has no effect in a cluster", IGNORED.getOrDefault(key, ""));
-        } else if (NAMESPACES.containsKey(key) && value.matches("(?s)(service|container):.*")) {
-            report(
-                    entry.value().span(),
-                    Code.FORBIDDEN_KEY,
-                    "a task cannot join the namespace of another container",
-                    NAMESPACES.getOrDefault(key, ""));
         } else if (key.equals("network_mode") && !AccessBinder.honours(service, key)) {
             report(
                     span,
                     Code.FORBIDDEN_KEY,
                     "`network_mode: " + value + "` cannot be used here",
-                    "use `host` or `none` without `networks`, or list the network under `networks`");
+                    "use `host`, `none` or `service:NAME` without `networks`, or list the network under `networks`");
         } else if (key.equals(HookForm.PRE_START)) {
             service.mappings(key).forEach(hook -> preStart(service, hook));
         } else if (key.equals("external_links")) {

@@ -16,6 +16,7 @@ final class ProjectMeaning {
         result = Trees.mapServices(
                 result, (name, service) -> ProjectDefaults.apply(name, UniqueEntries.apply(service), context));
         result = VolumesFrom.apply(result, context);
+        result = ProjectNamespaces.apply(result, context);
         result = ProjectAliases.apply(result, context);
         return ProjectObjects.apply(result, context);
     }

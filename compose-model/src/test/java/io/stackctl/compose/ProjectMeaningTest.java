@@ -303,7 +303,7 @@ class ProjectMeaningTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "network_mode: 'service:db'|FORBIDDEN_KEY",
+                "network_mode: 'container:other'|FORBIDDEN_KEY",
                 "network_mode: host, networks: [default]|FORBIDDEN_KEY",
                 "pid: 'container:other'|FORBIDDEN_KEY",
                 "use_api_socket: true|FORBIDDEN_KEY",

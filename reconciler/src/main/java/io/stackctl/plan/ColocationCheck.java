@@ -22,7 +22,7 @@ final class ColocationCheck {
                 .toList();
         var joiners = Owners.services(planned)
                 .filter(service -> draft.owns(service.stack()))
-                .map(planned::spec)
+                .flatMap(service -> planned.specs().get(service.spec()).stream())
                 .filter(spec -> !SharedNamespaces.of(spec).isEmpty())
                 .filter(spec ->
                         changed.stream().anyMatch(other -> other.equals(spec) || SharedNamespaces.joins(spec, other)))
@@ -37,7 +37,9 @@ final class ColocationCheck {
             if (wanted > 0 && scheduler.service(spec.name()).isPresent()) {
                 SharedNamespaces.owners(spec).stream()
                         .flatMap(name -> scheduler.service(name).stream())
-                        .flatMap(owner -> unfit(spec, after.spec(owner)).stream())
+                        .map(after::spec)
+                        .filter(owner -> SharedNamespaces.joins(spec, owner))
+                        .flatMap(owner -> unfit(spec, owner).stream())
                         .findFirst()
                         .or(() -> scheduler.whyNamespacesApart(after, spec))
                         .ifPresent(reason -> draft.refusals.add(new Unplaceable(

@@ -61,7 +61,9 @@ public final class StackPlanner {
         }
         NetworkPlanner.plan(draft);
         var references = new References(draft, ContentPlanner.secrets(draft), ContentPlanner.configs(draft));
-        new ServicePlanner(draft, references).plan();
+        var services = new ServicePlanner(draft, references);
+        services.plan();
+        ColocationPlanner.plan(draft, services);
         ServiceChecks.run(draft);
         if (!draft.refusals.isEmpty()) {
             return new Planned.Refused(draft.refusals);
@@ -171,6 +173,7 @@ public final class StackPlanner {
     private static List<String> lastingWarnings(PlanDraft draft, ClusterState after, PlacementPreview placement) {
         var warnings = new ArrayList<>(NetworkPlanner.lastingWarnings(draft));
         warnings.addAll(VolumeWarnings.of(draft, after));
+        warnings.addAll(ColocationCheck.warnings(draft, after));
         warnings.addAll(VolumeSharing.warnings(draft, placement.volumes()));
         for (var spec : draft.spec().services()) {
             if (spec.schedule().isPresent() && spec.mode() instanceof Mode.ReplicatedJob job && job.completions() > 1) {

@@ -102,7 +102,9 @@ final class StartOrder {
         var unmet = holding(service, draft.roster(service).place(task.slot()).orElseThrow(), task);
         // The updater decides when the wait of a project's service has failed.
         return unmet.isEmpty()
-                ? held(task) && !Writers.waits(task)
+                ? held(task)
+                        && !Writers.waits(task)
+                        && (!NamespaceJoins.waits(task) || NamespaceJoins.ownerMayComeUp(draft, task))
                 : project(service).isPresent() || unmet.get().service().progress() instanceof Progress.Rolling;
     }
 

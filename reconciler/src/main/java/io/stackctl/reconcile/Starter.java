@@ -58,7 +58,8 @@ final class Starter implements Stage {
         } else if (task.after().isPresent() ? free(draft, place, task) : placedOrAlone(place, task)) {
             var obstacle = order.holding(service, place, task)
                     .map(StartOrder.Unmet::words)
-                    .or(() -> writers.obstacle(task));
+                    .or(() -> writers.obstacle(task))
+                    .or(() -> NamespaceJoins.obstacle(draft, task));
             if (obstacle.isPresent()) {
                 hold(draft, service, task, obstacle.get());
             } else if (ReachabilityGate.known(draft, service, task)) {

@@ -181,7 +181,7 @@ final class GroupLocation {
     }
 
     /** Whether the service has a device, or a host path whose location the cluster does not record. */
-    private static boolean usesHost(ServiceSpec spec) {
+    static boolean usesHost(ServiceSpec spec) {
         var recorded = DataDirectory.of(spec);
         return !spec.container().access().devices().isEmpty()
                 || !spec.container().access().deviceRequests().isEmpty()

@@ -9,6 +9,7 @@ import io.stackctl.cluster.LocalVolume.Transfer;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Task;
+import io.stackctl.spec.DataDirectory;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -69,6 +70,9 @@ public final class VolumeOperations {
                     .flatMap(user -> groups.of(state, user.spec()).stream())
                     .flatMap(located -> located.group().members().stream())
                     .filter(ServiceGroup.Member::follows)
+                    // A host path or a device cannot move, so its service keeps its volumes too.
+                    .filter(member -> !GroupLocation.usesHost(member.spec())
+                            && DataDirectory.of(member.spec()).isEmpty())
                     .flatMap(member -> VolumeMount.of(member.spec()).stream())
                     .filter(VolumeMount::pins)
                     .forEach(mount -> open.add(mount.name()));

@@ -209,6 +209,7 @@ final class OperatorScript {
         } else if (!first.equals(second)) {
             service.peers.add(second);
             Objects.requireNonNull(services.get(second)).peers.add(first);
+            service.joins = second.compareTo(first) < 0 && sharing.nextBoolean() ? second : service.joins;
         }
         services.forEach((name, file) -> file.peers.removeIf(
                 peer -> !services.containsKey(peer) || !services.get(peer).peers.contains(name)));

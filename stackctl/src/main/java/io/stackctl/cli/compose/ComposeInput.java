@@ -166,6 +166,10 @@ final class ComposeInput {
                 .map(spec -> {
                     var binds = ProjectBinds.resolve(file, spec, directory());
                     checkedBinds.addAll(binds.listing());
+                    binds.stack()
+                            .filter(_ -> reading == Reading.PROJECT)
+                            .ifPresent(resolved ->
+                                    checkedBinds.addAll(HostSharing.of(resolved).notes()));
                     return binds.diagnostics();
                 })
                 .map(converted.diagnostics()::and)
@@ -185,11 +189,16 @@ final class ComposeInput {
                 .normalize();
     }
 
-    /** Replaces the binds of a project with what the nodes can mount. */
+    /** Replaces the binds of a project with what the nodes can mount, and groups the services that share a host. */
     ProjectBinds.Result binds(ComposeFile file, StackSpec spec, DeployedBinds deployed) throws CommandException {
         var binds = ProjectBinds.resolve(file, spec, directory(), deployed);
-        sound(binds.stack(), binds.diagnostics());
-        return binds;
+        var stack = sound(binds.stack(), binds.diagnostics());
+        if (reading != Reading.PROJECT) {
+            return binds;
+        }
+        var listing = new ArrayList<>(binds.listing());
+        var marked = HostSharing.of(stack).apply(deployed.keepsWrites(), listing::add);
+        return new ProjectBinds.Result(Optional.of(marked), binds.archives(), listing, binds.diagnostics());
     }
 
     private static String ownName(ComposeFile file) {

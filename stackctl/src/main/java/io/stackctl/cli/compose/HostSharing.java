@@ -1,5 +1,6 @@
 package io.stackctl.cli.compose;
 
+import io.stackctl.cli.command.CommandException;
 import io.stackctl.spec.Colocation;
 import io.stackctl.spec.DockerSocket;
 import io.stackctl.spec.MountSpec;
@@ -15,11 +16,12 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Finds the services of a project that work only on a common host, and marks them to be placed together. */
-public final class HostSharing {
+final class HostSharing {
     /** Labels that stackctl sets or that only describe a container. No program discovers containers by them. */
     private static final List<String> PASSIVE_LABELS =
             List.of("com.docker.", "io.stackctl.", "org.opencontainers.", "org.label-schema.");
@@ -46,7 +48,7 @@ public final class HostSharing {
     }
 
     /** {@code stack} must have its binds resolved. */
-    public static HostSharing of(StackSpec stack) {
+    static HostSharing of(StackSpec stack) {
         var sharing = new HostSharing(stack);
         stack.services().forEach(sharing::declared);
         sharing.hostNetwork();
@@ -56,8 +58,32 @@ public final class HostSharing {
         return sharing;
     }
 
+    /**
+     * Returns the stack to deploy, and reports its groups.
+     *
+     * @param supported whether every manager can place services together
+     */
+    StackSpec apply(boolean supported, Consumer<String> report) throws CommandException {
+        if (supported) {
+            notes().forEach(report);
+            return marked();
+        }
+        for (var service : stack.services()) {
+            if (!SharedNamespaces.of(service).isEmpty()) {
+                throw CommandException.error(
+                        "service " + name(service)
+                                + " joins the namespace of another service, which an earlier version of stackd cannot do; upgrade every manager first");
+            }
+        }
+        if (!links.isEmpty()) {
+            report.accept("WARNING: services " + String.join(", ", peers.keySet())
+                    + " depend on a common host, but are not placed together until every manager is upgraded");
+        }
+        return stack;
+    }
+
     /** The stack with each grouped service's peers in its labels. */
-    public StackSpec marked() {
+    StackSpec marked() {
         return stack.withServices(stack.services().stream()
                 .map(service -> Optional.ofNullable(peers.get(name(service)))
                         .filter(_ -> !service.mode().onEachNode())
@@ -67,7 +93,7 @@ public final class HostSharing {
     }
 
     /** The lines of a plan that state which services are placed together, and why. */
-    public List<String> notes() {
+    List<String> notes() {
         return links.stream()
                 .map(link -> "Same node: " + name(link.service()) + " with "
                         + String.join(

@@ -195,6 +195,8 @@ public final class TaskRunner implements Runnable {
         var scope = new ScopeCheck(tools, orders.assignment());
         scope.run();
         return switch (preparation.step(orders.assignment())) {
+            case Preparation.Progress.Waits(var message)
+            when message.equals(NamespaceOwners.WAIT) -> awaitOwners(orders);
             case Preparation.Progress.Waits(var message) -> {
                 tracker.says(message);
                 yield Next.SIGNAL;
@@ -215,6 +217,17 @@ public final class TaskRunner implements Runnable {
                 yield Next.AGAIN;
             }
         };
+    }
+
+    /** A task that joins namespaces is ready without a container, which can be created only once their owners run. */
+    private Next awaitOwners(Orders orders) {
+        if (orders.assignment().desired() == Desired.READY) {
+            return tracker.phase() == Phase.PREPARING ? move(Phase.READY, "prepared") : Next.SIGNAL;
+        }
+        tracker.says(NamespaceOwners.WAIT);
+        // The engine's events wake only the owner's runner.
+        pause = Optional.of(AgentLimits.NAMESPACE_POLL);
+        return Next.SIGNAL;
     }
 
     /** Polls, because the volume can return without an event, as when its disk is mounted late. */
