@@ -6,9 +6,7 @@ import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.volume.VolumeMount;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /**
  * What a mount contains: a directory of a volume that outlives the service's tasks.
@@ -59,9 +57,7 @@ record MountContent(String target, String volume, String subpath, boolean readOn
 
     /** Returns the path with one slash before each name and none after the last, so the root is empty. */
     static String clean(String path) {
-        return Arrays.stream(path.split("/"))
-                .filter(name -> !name.isEmpty() && !name.equals("."))
-                .map("/"::concat)
-                .collect(Collectors.joining());
+        var absolute = AnonymousVolumes.clean(path);
+        return absolute.equals("/") ? "" : absolute;
     }
 }
