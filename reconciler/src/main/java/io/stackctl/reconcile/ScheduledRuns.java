@@ -36,7 +36,7 @@ final class ScheduledRuns {
         }
         var wall = wall(draft);
         var due = service.due().filter(known -> known.timetable().equals(schedule.timetable()));
-        if (due.isPresent() && !wall.isBefore(due.get().at())) {
+        if (due.isPresent() && !wall.isBefore(due.get().at()) && !returnedToLastRun(draft, schedule, due.get())) {
             begin(draft, service, schedule, draft.roster(service).places());
             return;
         }
@@ -50,6 +50,16 @@ final class ScheduledRuns {
             draft.put(new Change.PutService(service.due(next)));
         }
         next.ifPresent(known -> draft.wakeAt(service, known.at().minus(draft.wallOffset())));
+    }
+
+    /** Whether the schedule started over on a clock that was far behind, and the corrected clock shows a time that has had its run. */
+    private static boolean returnedToLastRun(Draft draft, Schedule schedule, Due due) {
+        var wall = wall(draft);
+        return due.lastRun()
+                .filter(lastRun -> !due.at().isAfter(lastRun)
+                        && !wall.plus(LONGEST_REPEAT).isBefore(lastRun)
+                        && draft.next(schedule, lastRun).filter(wall::isBefore).isPresent())
+                .isPresent();
     }
 
     private static Instant wall(Draft draft) {

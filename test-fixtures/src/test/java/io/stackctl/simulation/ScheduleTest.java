@@ -110,6 +110,19 @@ class ScheduleTest {
     }
 
     @Test
+    void aClockThatWasBrieflyFarBehindRepeatsNoRun() {
+        deploy(backup("batch:1", Overlap.ALLOW));
+        until("00:01:10");
+        world.leader.setWallOffset(Duration.ofHours(-5));
+        until("00:01:20");
+        world.leader.setWallOffset(Duration.ZERO);
+        until("00:01:50");
+        assertThat(numbers()).containsExactly(1);
+        until("00:02:10");
+        assertThat(numbers()).containsExactly(1, 2);
+    }
+
+    @Test
     void theRunsThatAClockSkipsBecomeOneLateRun() {
         deploy(backup("batch:1", Overlap.ALLOW));
         until("00:00:30");
