@@ -123,6 +123,6 @@ class ProjectRedeployTest {
     private static String good(String... arguments) {
         var result = SHARED.machine().ask(arguments);
         assertThat(result.code()).as(result.all()).isZero();
-        return result.all();
+        return result.output();
     }
 }
