@@ -109,9 +109,8 @@ final class OneWriter implements Invariant {
     }
 
     private static boolean isRunning(World world, TaskKey key, Writer process) {
-        var container = Objects.requireNonNull(world.agents.get(process.node()))
-                .containers
-                .get(key);
+        var agent = world.agents.get(process.node());
+        var container = agent == null ? null : agent.containers.get(key);
         return container != null && container.live();
     }
 

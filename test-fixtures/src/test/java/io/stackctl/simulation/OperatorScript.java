@@ -3,9 +3,11 @@ package io.stackctl.simulation;
 import io.stackctl.cluster.StackRevision.OnFailure;
 import io.stackctl.plan.ObjectKind;
 import io.stackctl.plan.ServiceOperations.Operation;
+import io.stackctl.spec.ServiceSpec.Dependencies.Condition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -36,6 +38,10 @@ final class OperatorScript {
     private final SplittableRandom project;
 
     private final boolean binds;
+    /** Draws what only a project's lifecycle has, for the same reason. */
+    private final SplittableRandom compose;
+
+    private final boolean lifecycle;
 
     /** Draws the services that share a node, so that they do not change the other choices of a seed. */
     private final SplittableRandom sharing;
@@ -58,6 +64,8 @@ final class OperatorScript {
         sharing = new SplittableRandom(seed * 61 + 13);
         groups = sharing.nextInt(4) == 0;
 
+        compose = new SplittableRandom(seed * 73 + 29);
+        lifecycle = compose.nextInt(4) == 0;
         twoStacks = oneIn(4);
         migrations = oneIn(2);
     }
@@ -183,6 +191,9 @@ final class OperatorScript {
             if (service.dependsOn.compareTo(name) >= 0 || !services.containsKey(service.dependsOn)) {
                 service.dependsOn = "";
             }
+            if (lifecycle) {
+                dependOnPredecessor(services, name, service);
+            }
         });
         for (var service : services.values()) {
             if (binds && project.nextInt(3) == 0) {
@@ -227,6 +238,19 @@ final class OperatorScript {
         });
     }
 
+    /** Projects have more dependencies than other stacks, and conditions. */
+    private void dependOnPredecessor(NavigableMap<String, ServiceFile> services, String name, ServiceFile service) {
+        if (service.dependsOn.isEmpty() && compose.nextBoolean()) {
+            service.dependsOn = Objects.requireNonNullElse(services.lowerKey(name), "");
+        }
+        var dependency = services.get(service.dependsOn);
+        if (dependency != null) {
+            service.condition = dependency.oneShot
+                    ? Condition.COMPLETED
+                    : dependency.replicas == 1 ? Condition.HEALTHY : Condition.STARTED;
+        }
+    }
+
     private void change(SortedMap<String, ServiceFile> services) {
         var name = any(List.copyOf(services.keySet()));
         var service = Objects.requireNonNull(services.get(name));
@@ -264,6 +288,9 @@ final class OperatorScript {
         service.startFirst = oneIn(4);
         service.rollsBack = oneIn(4);
         service.project = volumes && binds;
+        service.lifecycle = lifecycle;
+        service.oneShot = lifecycle && service.kind == ServiceFile.Kind.REPLICATED && compose.nextInt(3) == 0;
+        service.noRestart = lifecycle && compose.nextInt(3) == 0;
         service.anonymous = service.project && project.nextBoolean();
         for (int i = volumes ? storage.nextInt(3) : 0; i > 0; i--) {
             var volume = VOLUMES.get(storage.nextInt(VOLUMES.size()));

@@ -117,7 +117,7 @@ public final class DeployWait {
         }
         List<ProgressEvent> events = awaited.events(last, status, expected);
         last = Optional.of(status);
-status.services().forEach(service -> service.tasks().forEach(failures::observe));
+        status.services().forEach(service -> service.tasks().forEach(failures::observe));
         printer.show(awaited.view(status, expected), events, context.clock().instant(), countdown.left());
         for (ProgressEvent event : events) {
             if (event.failed().isPresent()

@@ -28,9 +28,9 @@ final class TaskFailures {
     private final Map<String, Kind> kinds = new HashMap<>();
 
     /** By task ID. A task loses its error when a rollback stops it. */
-private final Map<String, Task> unhealthy = new HashMap<>();
+    private final Map<String, Task> unhealthy = new HashMap<>();
 
-private record Kind(ServiceId service, String cause) {
+    private record Kind(ServiceId service, String cause) {
         static Kind of(Task task) {
             return new Kind(
                     task.spec().service(),
@@ -76,15 +76,15 @@ private record Kind(ServiceId service, String cause) {
     }
 
     /** Remembers whether a running task is unhealthy, in case a rollout later fails because of it. */
-void observe(Task task) {
-if (task.status().unhealthy() && unhealthy.size() < Limits.FAILED_TASKS) {
-unhealthy.put(task.id().value(), task);
-} else if (task.alive() && !task.status().unhealthy()) {
-unhealthy.remove(task.id().value());
-}
-}
+    void observe(Task task) {
+        if (task.status().unhealthy() && unhealthy.size() < Limits.FAILED_TASKS) {
+            unhealthy.put(task.id().value(), task);
+        } else if (task.alive() && !task.status().unhealthy()) {
+            unhealthy.remove(task.id().value());
+        }
+    }
 
-/** Replaces each task ID in a rollout's status message with that task's cause of failure, where it is known. */
+    /** Replaces each task ID in a rollout's status message with that task's cause of failure, where it is known. */
     String explain(String why, List<Task> tasks) {
         return CULPRIT.matcher(why)
                 .replaceAll(match -> Matcher.quoteReplacement(
@@ -102,7 +102,8 @@ unhealthy.remove(task.id().value());
     private Optional<Group> group(MatchResult culprit, List<Task> tasks) {
         var id = culprit.group(1);
         return Optional.ofNullable(kinds.get(id))
-                .map(groups::get).or(() -> Optional.ofNullable(unhealthy.get(id)).map(task -> new Group("", task, 1)))
+                .map(groups::get)
+                .or(() -> Optional.ofNullable(unhealthy.get(id)).map(task -> new Group("", task, 1)))
                 .or(() -> tasks.stream()
                         .filter(task -> task.id().value().equals(id))
                         // A restarted task stands in for a failed one that is no longer retained.
