@@ -20,6 +20,11 @@ final class ClientPrograms {
         return directory().resolve("bin/docker-compose");
     }
 
+    /** The buildx plugin. */
+    static Path buildx() {
+        return directory().resolve("bin/docker-buildx");
+    }
+
     /** Traefik 3. */
     static Path traefik() {
         return directory().resolve("bin/traefik");

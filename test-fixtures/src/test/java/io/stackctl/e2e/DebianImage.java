@@ -5,6 +5,7 @@ import io.stackctl.fixtures.lab.Host;
 import io.stackctl.fixtures.lab.Lab;
 import io.stackctl.fixtures.lab.PackageLayer;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Builds an image from programs of Debian packages, their libraries and busybox, because tests have no registry. */
@@ -19,19 +20,21 @@ final class DebianImage {
     /** As above. {@code moreFiles}: shell commands that add files below {@code /image}. */
     static void load(Lab lab, String image, PackageLayer packages, String moreFiles, List<String> programs) {
         var archive = archive(lab.hosts().getFirst(), packages, moreFiles, programs.toArray(String[]::new));
-        lab.onEach(host -> importInto(host, archive, image));
+        lab.onEach(host -> importInto(host, archive, image, List.of()));
     }
 
     /** Imports the image into one host's engine. {@code moreFiles}: shell commands that add files below {@code /image}. */
     static void load(Host host, String image, PackageLayer packages, String moreFiles, String... programs) {
-        importInto(host, archive(host, packages, moreFiles, programs), image);
+        importInto(host, archive(host, packages, moreFiles, programs), image, List.of());
     }
 
-    private static Path archive(Host first, PackageLayer packages, String moreFiles, String... programs) {
+    /** Creates the image's file system on the host. The next call with the same packages overwrites it. */
+    static Path archive(Host first, PackageLayer packages, String moreFiles, String... programs) {
         var folder = first.folder().resolve(packages.name());
         var archive = first.folder().resolve(packages.name() + ".tar");
         first.run("mkdir -p '" + folder + "'\n"
                 + packages.within(folder, """
+rm -rf /image
 mkdir -p /image/bin /image/etc /image/tmp
 cp %1$s /image/bin/busybox
 for applet in $(%1$s --list); do [ -e /image/bin/$applet ] || ln -s busybox /image/bin/$applet; done
@@ -48,13 +51,12 @@ echo root:x:0: > /image/etc/group
         return archive;
     }
 
-    private static void importInto(Host host, Path archive, String image) {
-        Commands.require(List.of(
-                Commands.path("docker", "docker.io"),
-                "-H",
-                host.engine().address(),
-                "import",
-                archive.toString(),
-                image));
+    /** {@code instructions}: Dockerfile lines such as {@code CMD} and {@code VOLUME}. */
+    static void importInto(Host host, Path archive, String image, List<String> instructions) {
+        var command = new ArrayList<>(List.of(
+                Commands.path("docker", "docker.io"), "-H", host.engine().address(), "import"));
+        instructions.forEach(instruction -> command.addAll(List.of("--change", instruction)));
+        command.addAll(List.of(archive.toString(), image));
+        Commands.require(command);
     }
 }

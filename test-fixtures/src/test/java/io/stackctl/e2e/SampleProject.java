@@ -29,7 +29,7 @@ public final class SampleProject implements AutoCloseable {
     private static final int NODES = 3;
 
     /** The files of the official images that the sample relies on, since tests have no registry. */
-    private static final String FILES = """
+    static final String FILES = """
             cp -aL --parents /usr/lib/postgresql/*/lib/plpgsql.so /usr/lib/postgresql/*/lib/dict_snowball.so /usr/share/postgresql /image
             for program in postgres initdb pg_ctl psql pg_isready; do
               cp -a --parents /usr/lib/postgresql/*/bin/$program /image

@@ -1,0 +1,69 @@
+package io.stackctl.e2e;
+
+import com.github.dockerjava.api.model.Container;
+import io.stackctl.cli.CliRun;
+import io.stackctl.fixtures.lab.Host;
+import io.stackctl.fixtures.lab.Lab;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+/** Docker Compose on one host. */
+record ComposeRunner(Lab lab, Path directory, ClientShell shell) implements ProjectRunner {
+    static final String NAME = "compose";
+
+    static ComposeRunner on(Lab lab, Path directory) throws IOException {
+        ProjectRunner.prepareHosts(lab, List.of());
+        return new ComposeRunner(lab, directory, ClientShell.of(lab.hosts().getFirst(), Map.of()));
+    }
+
+    @Override
+    public String name() {
+        return NAME;
+    }
+
+    @Override
+    public String projectLabel() {
+        return "com.docker.compose.project";
+    }
+
+    @Override
+    public String service(Container container) {
+        return container.getLabels().getOrDefault("com.docker.compose.service", "");
+    }
+
+    @Override
+    public CliRun up(Path project) {
+        return command(project, "up --detach --build --wait --wait-timeout 120");
+    }
+
+    @Override
+    public CliRun stop(Path project) {
+        return command(project, "stop");
+    }
+
+    @Override
+    public CliRun start(Path project) {
+        return command(project, "start");
+    }
+
+    @Override
+    public CliRun remove(Path project, boolean volumes) {
+        return command(project, volumes ? "down --volumes" : "down");
+    }
+
+    @Override
+    public CliRun command(Path project, String arguments) {
+        return shell.run(project, "docker compose " + arguments);
+    }
+
+    @Override
+    public void reboot() {
+        lab.hosts().forEach(Host::powerOff);
+        lab.hosts().forEach(Host::powerOn);
+        ProjectRunner.prepareHosts(lab, List.of());
+        lab.hosts().forEach(host -> host.engine().start());
+        lab.hosts().forEach(host -> host.engine().awaitAnswer());
+    }
+}

@@ -1,0 +1,84 @@
+package io.stackctl.e2e;
+
+import io.stackctl.fixtures.lab.Host;
+import io.stackctl.fixtures.lab.PackageLayer;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Stand-ins for the official images that the project shapes use, with the same volumes and entrypoints. */
+final class ProgramImages {
+    private record Image(String name, List<String> programs, String moreFiles, List<String> instructions) {}
+
+    private ProgramImages() {}
+
+    private static List<Image> all() {
+        return List.of(
+                new Image(
+                        "test/postgres:1",
+                        Stream.of("postgres", "initdb", "psql")
+                                .map(program -> "/usr/lib/postgresql/*/bin/" + program)
+                                .toList(),
+                        SampleProject.FILES,
+                        List.of(
+                                "ENV PATH=/bin:/postgres/bin PGDATA=/var/lib/postgresql/data",
+                                "VOLUME /var/lib/postgresql/data",
+                                "ENTRYPOINT [\"docker-entrypoint.sh\"]",
+                                "CMD [\"postgres\"]")),
+                new Image(
+                        "test/redis:1",
+                        List.of("/usr/bin/redis-server", "/usr/bin/redis-cli"),
+                        "mkdir /image/data",
+                        List.of(
+                                "VOLUME /data",
+                                "WORKDIR /data",
+                                "CMD [\"redis-server\", \"--protected-mode\", \"no\", \"--appendonly\", \"yes\"]")),
+                new Image(
+                        "test/nginx:1",
+                        List.of("/usr/sbin/nginx"),
+                        """
+                        mkdir -p /image/etc/nginx /image/var/log/nginx /image/var/lib/nginx /image/run
+                        echo nobody:x:65534:65534::/:/bin/false >> /image/etc/passwd
+                        echo nogroup:x:65534: >> /image/etc/group
+                        """,
+                        List.of("EXPOSE 80", "CMD [\"nginx\", \"-g\", \"daemon off;\"]")),
+                new Image(
+                        "test/python:1",
+                        List.of("/usr/bin/python3", "/usr/lib/python3/dist-packages/psycopg2/*.so"),
+                        """
+                        cp -a --parents /usr/lib/python3.* /usr/lib/python3/dist-packages/psycopg2 /image
+                        rm -rf /image/usr/lib/python3.*/config-*
+                        """,
+                        List.of("CMD [\"python3\"]")),
+                new Image(
+                        "test/traefik:1",
+                        List.of(ClientPrograms.traefik().toString()),
+                        // Traefik needs no library, but it is position-independent, so it needs the dynamic loader.
+                        "cp -L --parents $(ldd /bin/sh | grep -o '/[^ ]*ld-linux[^ ]*') /image",
+                        List.of("EXPOSE 80", "ENTRYPOINT [\"traefik\"]")));
+    }
+
+    /** Imports the images that the shapes run into the {@code runners}, and those that they extend into the {@code builders}. */
+    static void load(List<ProjectShape> shapes, List<Host> runners, List<Host> builders) {
+        var packages = PackageLayer.with("postgresql", "nginx", "redis-server", "python3-psycopg2");
+        for (var image : all()) {
+            var hosts = Stream.concat(
+                            runners.stream().filter(_ -> mention(shapes, "image: " + image.name())),
+                            builders.stream().filter(_ -> mention(shapes, "FROM " + image.name())))
+                    .distinct()
+                    .toList();
+            if (!hosts.isEmpty()) {
+                var archive = DebianImage.archive(
+                        runners.getFirst(),
+                        packages,
+                        image.moreFiles(),
+                        image.programs().toArray(String[]::new));
+                hosts.parallelStream()
+                        .forEach(host -> DebianImage.importInto(host, archive, image.name(), image.instructions()));
+            }
+        }
+    }
+
+    private static boolean mention(List<ProjectShape> shapes, String text) {
+        return shapes.stream().anyMatch(shape -> shape.mentions(text));
+    }
+}

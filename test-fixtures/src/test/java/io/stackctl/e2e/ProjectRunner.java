@@ -1,0 +1,53 @@
+package io.stackctl.e2e;
+
+import com.github.dockerjava.api.model.Container;
+import io.stackctl.cli.CliRun;
+import io.stackctl.fixtures.lab.Lab;
+import java.nio.file.Path;
+import java.util.List;
+
+/** One side of the comparison: a tool that runs projects on the hosts of a lab. A project is named after its directory. */
+interface ProjectRunner {
+    String name();
+
+    /** The hosts that run containers. */
+    Lab lab();
+
+    /** The parent of the projects' directories. */
+    Path directory();
+
+    ClientShell shell();
+
+    /** The label whose value is the project of a container. */
+    String projectLabel();
+
+    /** The name that the container's service has in the compose file. */
+    String service(Container container);
+
+    CliRun up(Path project);
+
+    CliRun stop(Path project);
+
+    CliRun start(Path project);
+
+    CliRun remove(Path project, boolean volumes);
+
+    /** Runs the tool in the project's directory, with arguments in shell syntax. */
+    CliRun command(Path project, String arguments);
+
+    /** Cuts the power of all hosts, and waits until they accept commands again. */
+    void reboot();
+
+    /** The labs' hosts share a file system, so each needs its own {@code /srv}. Also links the usual socket path. */
+    static void prepareHosts(Lab lab, List<String> moreCommands) {
+        lab.onEach(host -> host.run("""
+                mkdir -p '%1$s'
+                mount --bind '%1$s' /srv
+                ln -s '%2$s' /run/docker.sock
+                %3$s
+                """.formatted(
+                        host.folder().resolve("srv"),
+                        host.engine().address().substring("unix://".length()),
+                        String.join("\n", moreCommands))));
+    }
+}
