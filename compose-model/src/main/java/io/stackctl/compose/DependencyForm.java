@@ -46,8 +46,11 @@ final class DependencyForm {
                 : entry.with(CONDITION, Yaml.Scalar.text("service_started", entry.span()));
     }
 
-    /** Drops {@code restart}: only a service's own restart policy restarts it. */
+    /** Drops {@code restart}, except in a project: only a service's own restart policy restarts it. */
     private static Optional<Yaml> restart(Yaml value, Context context) {
+        if (context.reading() == Reading.PROJECT) {
+            return Optional.of(value);
+        }
         if (ValueReader.isTrue(value)) {
             context.warn(
                     value.span(),

@@ -1,10 +1,12 @@
 package io.stackctl.compose;
 
 import io.stackctl.diagnostic.Code;
+import io.stackctl.spec.ProjectLifecycle;
 import io.stackctl.yaml.Yaml;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** Gives one service the defaults of Compose, and translates its keys that a stack expresses differently. */
 final class ProjectDefaults {
@@ -16,7 +18,7 @@ final class ProjectDefaults {
     private ProjectDefaults() {}
 
     static Yaml.Mapping apply(Yaml.Key name, Yaml.Mapping service, Context context) {
-        return cpuQuota(pullPolicy(networkMode(healthcheck(restart(name, service)))), context);
+        return cpuQuota(pullPolicy(networkMode(healthcheck(restartWith(restart(name, service))))), context);
     }
 
     /** Compose does not restart a container unless the file says so. Jobs and schedules keep their own defaults. */
@@ -31,6 +33,27 @@ final class ProjectDefaults {
                         service.without("restart"),
                         List.of("deploy", "restart_policy", "condition"),
                         Yaml.Scalar.text("none", name.span()));
+    }
+
+    /** Turns {@code restart: true} of dependencies into a service label. */
+    private static Yaml.Mapping restartWith(Yaml.Mapping service) {
+        if (!(service.get("depends_on").orElse(null) instanceof Yaml.Mapping dependencies)) {
+            return service;
+        }
+        Yaml.Mapping rest = service.with(
+                "depends_on",
+                Trees.mapValues(dependencies, entry -> ((Yaml.Mapping) entry.value()).without("restart")));
+        String names = dependencies.entries().keySet().stream()
+                .filter(other -> ValueReader.of(dependencies).section(other).flag("restart"))
+                .map(other -> other.replace('.', '-'))
+                .sorted()
+                .collect(Collectors.joining(","));
+        return names.isEmpty()
+                ? rest
+                : Trees.put(
+                        rest,
+                        List.of("deploy", "labels", ProjectLifecycle.RESTART_WITH_LABEL),
+                        Yaml.Scalar.text(names, dependencies.span()));
     }
 
     private static Yaml.Mapping healthcheck(Yaml.Mapping service) {

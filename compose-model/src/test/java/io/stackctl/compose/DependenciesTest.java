@@ -50,6 +50,37 @@ class DependenciesTest {
     }
 
     @Test
+    void inAProjectRestartBecomesALabelBesideTheOthers() {
+        String text = """
+                services:
+                  web:
+                    image: web
+                    deploy: {labels: [team=shop]}
+                    depends_on:
+                      db.main: {condition: service_started, restart: true}
+                      cache: {condition: service_started, restart: "true"}
+                      queue: {condition: service_started, restart: false}
+                  db.main: {image: db}
+                  cache: {image: cache}
+                  queue: {image: queue}
+                """;
+        ComposeLoader.Loaded loaded = load(text, Reading.PROJECT);
+
+        assertThat(loaded.diagnostics().warnings())
+                .noneMatch(warning -> warning.message().contains("restart"));
+        assertThat(StackConverter.convert(
+                                "demo", loaded.file().orElseThrow(), MemoryFiles.of(Map.of()), Reading.PROJECT)
+                        .stack()
+                        .orElseThrow()
+                        .services())
+                .filteredOn(spec -> spec.name().equals("demo_web"))
+                .singleElement()
+                .satisfies(spec -> assertThat(spec.labels())
+                        .containsEntry("io.stackctl.restart-with", "cache,db-main")
+                        .containsEntry("team", "shop"));
+    }
+
+    @Test
     void thePeerStartsAllAtOnce() {
         String list = "services: {web: {image: web, depends_on: [db]}, db: {image: db}}";
 

@@ -3,20 +3,22 @@ package io.stackctl.plan;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.spec.Colocation;
+import io.stackctl.spec.ProjectLifecycle;
 import io.stackctl.spec.SharedNamespaces;
 import io.stackctl.volume.VolumeScheduler;
 import java.util.Optional;
 
 /**
  * Makes a deploy replace the tasks that must follow another service: to its node, or into its new container. The
- * reconciler would replace them anyway, but only an update appears in the plan, is monitored, and is waited for.
+ * reconciler would replace them anyway, but only an update appears in the plan, is monitored, and is waited for. The same
+ * goes for tasks that restart with a dependency.
  */
 final class ColocationPlanner {
     private ColocationPlanner() {}
 
     /** Call after all services have been planned. */
     static void plan(PlanDraft draft, ServicePlanner services) {
-        if (!draft.refusals.isEmpty() || draft.planned.stream().noneMatch(planned -> Colocation.any(planned.spec()))) {
+        if (!draft.refusals.isEmpty() || draft.planned.stream().noneMatch(ColocationPlanner::mayFollow)) {
             return;
         }
         var after = VolumeCheck.withoutPruned(draft, draft.state().with(draft.changes));
@@ -34,18 +36,25 @@ final class ColocationPlanner {
     private static Optional<PlannedService> follower(PlanDraft draft, ClusterState after, VolumeScheduler scheduler) {
         return draft.planned.stream()
                 .filter(planned -> planned.before().isPresent() && !planned.replacesTasks())
-                .filter(planned ->
-                        Colocation.any(planned.spec()) && !planned.spec().mode().job())
+                .filter(planned -> mayFollow(planned) && !planned.spec().mode().job())
                 .filter(planned -> draft.spec().services().stream()
                         .anyMatch(inFile -> inFile.name().equals(planned.spec().name())))
                 .filter(planned -> TaskCounts.live(after, planned.after())
-                        .anyMatch(task -> losesOwner(draft, planned) || scheduler.isAwayFromGroup(after, task)))
+                        .anyMatch(task -> followsReplaced(draft, planned)
+                                || (Colocation.any(planned.spec()) && scheduler.isAwayFromGroup(after, task))))
                 .findFirst();
     }
 
-    private static boolean losesOwner(PlanDraft draft, PlannedService planned) {
+    private static boolean mayFollow(PlannedService planned) {
+        return Colocation.any(planned.spec())
+                || planned.spec().labels().containsKey(ProjectLifecycle.RESTART_WITH_LABEL);
+    }
+
+    private static boolean followsReplaced(PlanDraft draft, PlannedService planned) {
         return draft.planned.stream()
-                .anyMatch(owner -> owner.replacesTasks() && SharedNamespaces.joins(planned.spec(), owner.spec()));
+                .anyMatch(other -> other.replacesTasks()
+                        && (SharedNamespaces.joins(planned.spec(), other.spec())
+                                || ProjectLifecycle.restartsWith(planned.spec(), other.spec())));
     }
 
     private static void replaceTasks(PlanDraft draft, ServicePlanner services, PlannedService planned) {

@@ -28,7 +28,8 @@ final class Replicator implements Stage {
             }
             var slots = Slots.of(
                     service, spec, draft.roster(service).places(), draft.state().nodes());
-            slots.surplus().forEach(place -> empty(draft, place));
+            var held = StopOrder.held(draft, service, slots.surplus());
+            slots.surplus().stream().filter(place -> !held.contains(place)).forEach(place -> empty(draft, place));
             if (spec.schedule().isPresent()) {
                 ScheduledRuns.begin(draft, service, spec.schedule().get());
             } else {

@@ -3,6 +3,7 @@ package io.stackctl.spec;
 import io.stackctl.spec.ServiceSpec.Dependencies.Condition;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Marks the services that are started, awaited and restarted as in Docker Compose. The mark is a service label, so
@@ -11,6 +12,9 @@ import java.util.TreeSet;
 public final class ProjectLifecycle {
     /** The service label. A one-off task does not inherit it. */
     public static final String LABEL = "io.stackctl.lifecycle";
+
+    /** The service label for {@code restart: true} in {@code depends_on}: a comma-separated list of names within the stack. */
+    public static final String RESTART_WITH_LABEL = "io.stackctl.restart-with";
 
     private static final String SERVICE = "compose";
     private static final String ONE_SHOT = "compose-one-shot";
@@ -49,6 +53,15 @@ public final class ProjectLifecycle {
     /** Whether the service's rollout lasts until its tasks have completed, because other services wait for that. */
     public static boolean isOneShot(ServiceSpec spec) {
         return applies(spec) && ONE_SHOT.equals(spec.labels().get(LABEL));
+    }
+
+    /** Whether a deploy that replaces the tasks of {@code dependency} must replace those of {@code spec} too. */
+    public static boolean restartsWith(ServiceSpec spec, ServiceSpec dependency) {
+        var names = spec.labels().get(RESTART_WITH_LABEL);
+        return names != null
+                && Namespace.of(spec).stream()
+                        .flatMap(stack -> Stream.of(names.split(",", -1)).map(name -> stack + "_" + name))
+                        .anyMatch(dependency.name()::equals);
     }
 
     /** Whether an unhealthy task is stopped. In a project, it must have been healthy and be sure to get a replacement. */

@@ -9,7 +9,7 @@ import java.util.Optional;
  * A container on a network, as DNS knows it.
  *
  * @param name the container name, which a reverse lookup returns; lower case
- * @param aliases its short ID and hostname; lower case
+ * @param aliases its short ID, its hostname, and in a project the name that Compose generates; lower case
  * @param service empty for a container that is not a task
  * @param stack lower case; empty outside a stack
  * @param virtualIp the virtual IP by which the task's stack reaches it while no task of the service is healthy

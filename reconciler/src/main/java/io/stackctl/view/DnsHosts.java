@@ -6,12 +6,15 @@ import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.Serving;
+import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Table;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskKey;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.Namespace;
+import io.stackctl.spec.ProjectLifecycle;
+import io.stackctl.spec.ServiceSpec;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -108,7 +111,8 @@ final class DnsHosts {
         var shortId = task.status()
                 .container()
                 .map(id -> id.substring(0, Math.min(SHORT_ID, id.length())).toLowerCase(Locale.ROOT));
-        var aliases = Stream.concat(shortId.stream(), TaskHostname.of(state, task, spec).stream())
+        var aliases = Stream.of(shortId, TaskHostname.of(state, task, spec), composeName(task, spec))
+                .flatMap(Optional::stream)
                 .toList();
         var stack = Namespace.of(spec).map(label -> label.toLowerCase(Locale.ROOT));
         var stage = stateOf(task);
@@ -122,6 +126,17 @@ final class DnsHosts {
                     given.address(),
                     new DnsHost(name, aliases, Optional.of(task.service()), stack, stage, virtualIp));
         }
+    }
+
+    /** The container name that Compose generates, such as {@code shop-db-1}. */
+    private static Optional<String> composeName(Task task, ServiceSpec spec) {
+        if (!ProjectLifecycle.applies(spec) || !(task.slot() instanceof Slot.Replica(int number))) {
+            return Optional.empty();
+        }
+        return Namespace.of(spec)
+                .filter(stack -> spec.name().startsWith(stack + "_"))
+                .map(stack -> stack + "-" + spec.name().substring(stack.length() + 1) + "-" + number)
+                .map(name -> name.toLowerCase(Locale.ROOT));
     }
 
     private static DnsHost.State stateOf(Task task) {

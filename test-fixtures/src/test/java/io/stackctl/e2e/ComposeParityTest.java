@@ -34,9 +34,6 @@ import org.junit.jupiter.api.io.TempDir;
 class ComposeParityTest {
     private static final Path RESULTS = Path.of("target", "lab", "compose-parity");
 
-    /** Projects that are active at once on each side. Most of a step is waiting. */
-    private static final int PARALLEL_PROJECTS = 8;
-
     private final Deque<Runnable> cleanups = new ArrayDeque<>();
 
     @TempDir
@@ -130,7 +127,7 @@ class ComposeParityTest {
     }
 
     private static <T> void inParallel(List<T> items, Consumer<T> action) {
-        try (var threads = Executors.newFixedThreadPool(PARALLEL_PROJECTS)) {
+        try (var threads = Executors.newCachedThreadPool()) {
             items.stream()
                     .map(item -> CompletableFuture.runAsync(() -> action.accept(item), threads))
                     .toList()

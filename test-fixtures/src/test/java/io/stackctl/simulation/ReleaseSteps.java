@@ -44,6 +44,7 @@ final class ReleaseSteps {
             case "pre-deploy" -> service.preDeploy = option[1];
             case "depends_on" -> service.dependsOn = option[1];
             case "condition" -> service.condition = Condition.valueOf(option[1]);
+            case "restarts-with" -> service.restartsWith = true;
             case "lifecycle" -> service.lifecycle = true;
             case "one-shot" -> service.oneShot = true;
             case "no-restart" -> service.noRestart = true;

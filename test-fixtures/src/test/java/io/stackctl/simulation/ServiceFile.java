@@ -12,6 +12,7 @@ import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.Namespace;
+import io.stackctl.spec.ProjectLifecycle;
 import io.stackctl.spec.Restart;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.Schedule;
@@ -72,6 +73,9 @@ final class ServiceFile {
     /** Whether its process exits by itself, and is not restarted. */
     boolean oneShot;
 
+    /** Whether it is replaced together with the service that it depends on. */
+    boolean restartsWith;
+
     boolean noRestart;
     boolean defaultDeadline;
     boolean ownSecret;
@@ -119,6 +123,7 @@ final class ServiceFile {
         copy.dependsOn = dependsOn;
         copy.condition = condition;
         copy.lifecycle = lifecycle;
+        copy.restartsWith = restartsWith;
         copy.oneShot = oneShot;
         copy.noRestart = noRestart;
         copy.defaultDeadline = defaultDeadline;
@@ -265,9 +270,13 @@ final class ServiceFile {
     }
 
     private ServiceSpec labelled(ServiceSpec spec, String stack) {
+        var labels = new TreeMap<>(Map.of(Namespace.LABEL, stack));
+        if (restartsWith && !dependsOn.isEmpty()) {
+            labels.put(ProjectLifecycle.RESTART_WITH_LABEL, dependsOn);
+        }
         return new ServiceSpec(
                 spec.name(),
-                Immutable.sorted(Map.of(Namespace.LABEL, stack)),
+                labels,
                 spec.container(),
                 spec.mode(),
                 spec.resources(),

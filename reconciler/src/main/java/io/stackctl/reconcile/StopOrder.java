@@ -1,0 +1,81 @@
+package io.stackctl.reconcile;
+
+import io.stackctl.cluster.Service;
+import io.stackctl.cluster.Serving;
+import io.stackctl.cluster.Task;
+import io.stackctl.release.Release;
+import io.stackctl.schedule.Place;
+import io.stackctl.spec.ProjectLifecycle;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Stops a project in the reverse order of {@code depends_on}, so that a service can use its dependencies while it shuts down. */
+final class StopOrder {
+    private StopOrder() {}
+
+    /** The slots of a stopped service that keep serving for now. A task that ends meanwhile is not replaced. */
+    static List<Place> held(Draft draft, Service service, List<Place> surplus) {
+        if (!service.stopped() || !ProjectLifecycle.applies(draft.spec(service))) {
+            return List.of();
+        }
+        var serving = surplus.stream().filter(StopOrder::onlyServes).toList();
+        var limit = service.updatedAt().plus(draft.spec(service).pace().progressDeadline());
+        if (serving.isEmpty() || !draft.now().isBefore(limit) || !hasStoppingDependent(draft, service)) {
+            return List.of();
+        }
+        // The end of another service's task does not wake this service.
+        draft.keepAwake(service);
+        draft.wakeAt(service, limit);
+        return serving;
+    }
+
+    private static boolean onlyServes(Place place) {
+        var alive = place.tasks().stream().filter(Task::alive).toList();
+        return alive.size() == 1
+                && alive.getFirst().staying()
+                && alive.getFirst().serving() instanceof Serving.In;
+    }
+
+    /** Indirect dependents count too, such as an application behind a migration. Those in a cycle with the service do not. */
+    private static boolean hasStoppingDependent(Draft draft, Service service) {
+        var services = new TreeMap<String, Service>();
+        Release.of(draft.state(), service)
+                .ifPresent(release -> release.revision()
+                        .services()
+                        .forEach((name, key) ->
+                                release.service(key.service()).ifPresent(found -> services.put(name, found))));
+        var own = dependencies(draft, services, service);
+        return services.values().stream()
+                .filter(other -> other.stopped() && !other.id().equals(service.id()) && !own.contains(other.name()))
+                .filter(other -> runs(draft, other))
+                .anyMatch(other -> dependencies(draft, services, other).contains(service.name()));
+    }
+
+    private static boolean runs(Draft draft, Service service) {
+        return draft.state()
+                .tasks()
+                .of(service.id())
+                .values()
+                .anyMatch(task -> task.alive() && StartOrder.ran(task) && !draft.lost(task.node()));
+    }
+
+    /** The full names of the direct and indirect dependencies. {@code services} is keyed by the names within the stack. */
+    private static SortedSet<String> dependencies(Draft draft, Map<String, Service> services, Service service) {
+        var found = new TreeSet<String>();
+        var open = new ArrayDeque<>(List.of(service));
+        while (!open.isEmpty()) {
+            draft.spec(open.remove())
+                    .dependencies()
+                    .ifPresent(all -> all.on().keySet().stream()
+                            .filter(services::containsKey)
+                            .map(services::get)
+                            .filter(other -> found.add(other.name()))
+                            .forEach(open::add));
+        }
+        return found;
+    }
+}
