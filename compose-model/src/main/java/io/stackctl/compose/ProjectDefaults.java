@@ -1,11 +1,14 @@
 package io.stackctl.compose;
 
+import io.stackctl.compose.model.Located;
 import io.stackctl.diagnostic.Code;
+import io.stackctl.spec.ExposedPorts;
 import io.stackctl.spec.ProjectLifecycle;
 import io.stackctl.yaml.Yaml;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.List;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** Gives one service the defaults of Compose, and translates its keys that a stack expresses differently. */
@@ -18,7 +21,8 @@ final class ProjectDefaults {
     private ProjectDefaults() {}
 
     static Yaml.Mapping apply(Yaml.Key name, Yaml.Mapping service, Context context) {
-        return cpuQuota(pullPolicy(networkMode(healthcheck(restartWith(restart(name, service))))), context);
+        return cpuQuota(
+                expose(pullPolicy(networkMode(healthcheck(restartWith(restart(name, service))))), context), context);
     }
 
     /** Compose does not restart a container unless the file says so. Jobs and schedules keep their own defaults. */
@@ -54,6 +58,29 @@ final class ProjectDefaults {
                         rest,
                         List.of("deploy", "labels", ProjectLifecycle.RESTART_WITH_LABEL),
                         Yaml.Scalar.text(names, dependencies.span()));
+    }
+
+    /** Turns {@code expose} into a container label. */
+    private static Yaml.Mapping expose(Yaml.Mapping service, Context context) {
+        ValueReader reader = ValueReader.of(service);
+        var valid = new TreeSet<String>();
+        for (Located<String> entry : reader.locatedTexts("expose")) {
+            if (ExposedPorts.isValid(entry.value())) {
+                valid.add(entry.value());
+            } else {
+                context.warn(
+                        entry.span(),
+                        Code.IGNORED_KEY,
+                        "this entry of `expose` is not a port and has no effect",
+                        "write a port or a range, such as 80 or 7000-7005/udp; `ports` publishes a port");
+            }
+        }
+        return valid.isEmpty()
+                ? service
+                : Trees.put(
+                        service.without("expose"),
+                        List.of("labels", ExposedPorts.LABEL),
+                        Yaml.Scalar.text(String.join(",", valid), reader.valueSpan("expose")));
     }
 
     private static Yaml.Mapping healthcheck(Yaml.Mapping service) {

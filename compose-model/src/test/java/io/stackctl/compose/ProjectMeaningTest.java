@@ -8,6 +8,7 @@ import io.stackctl.diagnostic.Code;
 import io.stackctl.diagnostic.Diagnostic;
 import io.stackctl.diagnostic.Diagnostics;
 import io.stackctl.spec.DeviceRequest;
+import io.stackctl.spec.ExposedPorts;
 import io.stackctl.spec.Hooks;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.PortSpec;
@@ -342,5 +343,13 @@ class ProjectMeaningTest {
                 .containsExactly(Code.IGNORED_KEY, Code.LOCAL_BIND, Code.BIND_NOT_CREATED);
         assertThat(found)
                 .allMatch(diagnostic -> diagnostic.label().orElseThrow().contains("--project"));
+    }
+
+    @Test
+    void exposedPortsReachTheContainerAndOtherEntriesGetAWarning() {
+        var result = project(web("expose: [80, '7000-7001/udp', '8080:80', '70000'], labels: [a=b]"));
+        assertThat(ExposedPorts.of(result.service("web"))).containsExactly("7000/udp", "7001/udp", "80/tcp");
+        assertThat(result.service("web").container().labels()).containsEntry("a", "b");
+        assertThat(result.diagnostics().warnings()).hasSize(2);
     }
 }

@@ -7,6 +7,7 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.Task;
 import io.stackctl.release.Release;
+import io.stackctl.spec.ProjectLifecycle;
 import io.stackctl.spec.RunOnce;
 import java.util.Comparator;
 import java.util.Optional;
@@ -76,7 +77,14 @@ final class DeployProblems {
         boolean changedAlone = !inRelease
                 && revision.map(current -> service.updatedAt().isAfter(current.at()))
                         .orElse(true);
-        var failure = failure(service).filter(_ -> changedAlone);
+        // A deploy that only starts a project's ended tasks changes neither the revision nor the service.
+        boolean restartFailed = !inRelease
+                && Release.failure(service).isPresent()
+                && state.specs()
+                        .get(service.spec())
+                        .filter(ProjectLifecycle::applies)
+                        .isPresent();
+        var failure = failure(service).filter(_ -> changedAlone || restartFailed);
         if (failure.isPresent()) {
             found.add(
                     KIND,

@@ -1,9 +1,11 @@
 package io.stackctl.problem;
 
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.OwningStack;
 import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
@@ -86,7 +88,7 @@ record TaskProblems(ClusterState state, Instant now, Service service, List<Task>
                         && !task.rests(now)) {
                     found.addUnresolved(CRASH_LOOP, service.id().value());
                 }
-            } else if (task.phase().failure() && task.version().equals(service.version())) {
+            } else if (task.phase().failure() && isLastAttempt(task)) {
                 if (Release.failure(service).isEmpty()) {
                     add(
                             found,
@@ -98,6 +100,12 @@ record TaskProblems(ClusterState state, Instant now, Service service, List<Task>
                 found.addUnresolved(CRASH_LOOP, service.id().value());
             }
         }
+    }
+
+    /** A rollout replaces an outdated task, but one that has settled skipped the nodes that take no new tasks. */
+    private boolean isLastAttempt(Task task) {
+        return task.version().equals(service.version())
+                || (service.progress() instanceof Progress.Settled && task.desired() != Desired.REMOVE);
     }
 
     private void add(Problems found, String kind, String message) {

@@ -45,19 +45,19 @@ final class ScheduleKept implements Invariant {
                             && !service.due().equals(was.get().due()))
                     .isPresent();
             int runs = runs(begun, service.id());
+            var minute = world.leader.wall().truncatedTo(ChronoUnit.MINUTES);
+            var last = lastRuns.get(service.id());
+            boolean repeated = last != null
+                    && !minute.isAfter(last)
+                    && !minute.isBefore(last.minus(LONGEST_REPEAT).plusSeconds(60));
+            // A corrected clock can move the due time without a run.
+            turn &= !repeated || runs > 0;
             if (service.due().isEmpty()) {
                 lastRuns.remove(service.id());
             } else if (turn) {
-                var minute = world.leader.wall().truncatedTo(ChronoUnit.MINUTES);
-                var last = lastRuns.put(service.id(), minute);
+                lastRuns.put(service.id(), minute);
                 Violation.unless(
-                        last == null
-                                || minute.isAfter(last)
-                                || minute.isBefore(last.minus(LONGEST_REPEAT).plusSeconds(60)),
-                        "a run for %s follows one for %s: %s",
-                        minute,
-                        last,
-                        service);
+                        !repeated, "a run for %s follows one for %s: %s", minute, String.valueOf(last), service);
             }
             if (turn) {
                 world.coverage.hit(Fault.SCHEDULED_RUN);

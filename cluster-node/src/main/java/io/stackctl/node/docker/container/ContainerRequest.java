@@ -5,6 +5,7 @@ import io.stackctl.node.docker.ContainerDefinition;
 import io.stackctl.node.docker.ContainerDefinition.Endpoint;
 import io.stackctl.node.docker.ContainerDefinition.Networking;
 import io.stackctl.spec.Command;
+import io.stackctl.spec.ExposedPorts;
 import io.stackctl.spec.Healthcheck;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.MountSpec;
@@ -122,6 +123,7 @@ public final class ContainerRequest {
     private static void ports(ObjectNode body, ContainerDefinition order) {
         var exposed = object();
         order.spec().ports().forEach(port -> exposed.putObject(name(port)));
+        ExposedPorts.of(order.spec()).forEach(exposed::putObject);
         if (!exposed.isEmpty()) {
             body.set("ExposedPorts", exposed);
         }

@@ -1,0 +1,44 @@
+package io.stackctl.spec;
+
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The {@code expose} key of a project's service. It opens nothing, but proxies that list containers choose a port by it. */
+public final class ExposedPorts {
+    /** The container label, with the comma-separated entries of {@code expose}. */
+    public static final String LABEL = "io.stackctl.expose";
+
+    private static final Pattern ENTRY =
+            Pattern.compile("([1-9][0-9]{0,4})(?:-([1-9][0-9]{0,4}))?(?:/(tcp|udp|sctp))?");
+    private static final int LAST_PORT = 65_535;
+
+    private ExposedPorts() {}
+
+    /** The exposed ports in the engine's notation, such as {@code 80/tcp}. */
+    public static List<String> of(ServiceSpec spec) {
+        return Stream.of(spec.container().labels().getOrDefault(LABEL, "").split(",", -1))
+                .flatMap(ExposedPorts::expand)
+                .limit(LAST_PORT)
+                .toList();
+    }
+
+    /** Whether the entry is a port or a range, with an optional protocol. */
+    public static boolean isValid(String entry) {
+        return expand(entry).findAny().isPresent();
+    }
+
+    private static Stream<String> expand(String entry) {
+        var match = ENTRY.matcher(entry);
+        if (!match.matches()) {
+            return Stream.empty();
+        }
+        int first = Integer.parseInt(match.group(1));
+        int last = match.group(2) == null ? first : Integer.parseInt(match.group(2));
+        var protocol = match.group(3) == null ? "tcp" : match.group(3);
+        return last > LAST_PORT
+                ? Stream.empty()
+                : IntStream.rangeClosed(first, last).mapToObj(port -> port + "/" + protocol);
+    }
+}
