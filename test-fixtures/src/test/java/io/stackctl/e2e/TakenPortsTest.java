@@ -41,6 +41,13 @@ class TakenPortsTest {
                             port + ":80",
                             "a:1"),
                     holder);
+            var project = Files.writeString(
+                    folder.resolve("compose.yml"),
+                    "services: {web: {build: {dockerfile_inline: FROM scratch}, ports: ['127.0.0.1:%d:80']}}"
+                            .formatted(port));
+            var unbuilt = manager.ask("deploy", "--project", "-c", project.toString(), "demo");
+            assertRefused(unbuilt, holder);
+            assertThat(unbuilt.err()).doesNotContain("Building");
             assertThat(manager.good("service", "ls", "-q")).isEmpty();
 
             var free = deploy(manager, "127.0.0.1:" + FreePorts.next(), 1);

@@ -39,6 +39,7 @@ public final class RevisionClient {
     public Responses.Preview checkDeploy(Requests.Deploy deploy) throws ClusterException, InterruptedException {
         var request = RequestMessages.deploy(UUID.randomUUID().toString(), deploy).toBuilder()
                 .setTakesWarnings(true)
+                .setCheckPorts(true)
                 .build();
         return Calls.retried(
                 () -> ResponseMessages.preview(control(Limits.DEPLOY_CALL).planStack(request)));

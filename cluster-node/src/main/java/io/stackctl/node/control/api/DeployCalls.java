@@ -71,6 +71,12 @@ final class DeployCalls {
                 .clearDataLoss()
                 .addAllDataLoss(volumes.withData(planned.getDataLossList(), state))
                 .build();
+        // The result names a program on a node, so it is only for callers that may deploy.
+        if (message.getCheckPorts()
+                && !message.getInheritsPorts()
+                && Principal.current().grant().role() != Grant.Role.VIEW) {
+            var _ = ports.check(new RequestId(message.getRequestId()), stack.services());
+        }
         var findings = binds(message, stack);
         if (findings.refusal().isPresent()) {
             throw Replies.refused(findings.refusal().get());
