@@ -1,12 +1,15 @@
 package io.stackctl.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.stackctl.fixtures.engine.EngineOptions;
 import io.stackctl.fixtures.engine.TestEngine;
 import io.stackctl.fixtures.engine.TestImages;
 import io.stackctl.fixtures.engine.TestRegistry;
+import io.stackctl.spec.archive.ArchiveLimits;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -72,14 +75,57 @@ class ProjectBuildTest {
         good("deploy", "--project", "-c", file, "shop");
         assertThat(exec("shop_app", "cat /scratch/copy /log/events; nslookup -type=a front"))
                 .contains("hello hidden\nstarted\n", "Name:");
-        var tasks = node.ask("ps", "-q", "shop").output();
+        var tasks = good("service", "ps", "-q", "shop_app").output();
 
         good("diff", "--exit-code", "--project", "-c", file, "shop");
         assertThat(good("deploy", "--project", "-c", file, "shop").errors()).contains("sent 0 of");
-        assertThat(node.ask("ps", "-q", "shop").output()).isEqualTo(tasks);
+        assertThat(good("service", "ps", "-q", "shop_app").output()).isEqualTo(tasks);
+        assertThat(good("service", "ps", "-q", "shop_once").output().lines())
+                .as("each deploy runs a one-shot service, as in Compose")
+                .hasSize(2);
 
         good("service", "update", "--force", "shop_app");
         assertThat(exec("shop_app", "cat /log/events")).isEqualTo("started\nstopping\nstarted\n");
+    }
+
+    @Test
+    void aLargeFileReachesItsContainerAndTheShortCommandsFindIt() throws IOException {
+        var file = project("large", """
+        services:
+          db: {image: %s, volumes: ["./dump:/dump:ro"], restart: always, %s}
+        """.formatted(TestImages.IDLE, QUICK));
+        try (var dump = new RandomAccessFile(root.resolve("large/dump").toFile(), "rw")) {
+            dump.seek(ArchiveLimits.STORED_BYTES - 3);
+            dump.writeBytes("end");
+        }
+        var project = Map.of("COMPOSE_FILE", file, "DOCKER_HOST", engine.host(), "STACKCTL_JAVA_OPTIONS", "-Xmx64m");
+
+        for (var command : List.of("deploy --project", "stop db", "start")) {
+            var ran = node.runWith(project, command.split(" "));
+            assertThat(ran.code()).as(ran.all()).isZero();
+        }
+        for (var command : List.of("exec", "run")) {
+            var ran = node.runWith(project, command, "db", "tail", "-c", "3", "/dump");
+            assertThat(ran.output().strip()).as(ran.all()).isEqualTo("end");
+        }
+        assertThat(node.runWith(project, "rm", "--yes").output()).contains("Removing service large_db");
+    }
+
+    @Test
+    void anImageIsBasedOnThatOfAnotherServiceEvenWithPull() throws IOException {
+        assumeFalse(System.getProperty("buildx", "").isEmpty(), "requires -Dbuildx");
+        var version = engine.client().versionCmd().exec().getVersion();
+        assumeFalse(version.startsWith("20."), "named build contexts require Docker Engine 23 or later");
+        var file = project("based", """
+        services:
+          base: {build: {target: wanted, args: {GREETING: inherited}}, %1$s}
+          app:
+            build: {dockerfile_inline: FROM base, pull: true, additional_contexts: {base: "service:base"}}
+            <<: {%1$s}
+        """.formatted(QUICK));
+
+        assertThat(good("deploy", "--project", "-c", file, "based").errors()).contains("app is built without `pull`");
+        assertThat(exec("based_app", "cat /greeting")).contains("inherited");
     }
 
     @Test

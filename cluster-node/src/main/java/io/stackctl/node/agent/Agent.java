@@ -6,6 +6,7 @@ import io.stackctl.cluster.NodeCondition;
 import io.stackctl.cluster.Revision;
 import io.stackctl.node.agent.condition.ClockCheck;
 import io.stackctl.node.agent.condition.ConditionMonitor;
+import io.stackctl.node.agent.image.DownloadedFiles;
 import io.stackctl.node.agent.image.LoadedImages;
 import io.stackctl.node.agent.link.ManagerLink;
 import io.stackctl.node.agent.link.ManagerLink.LinkBroken;
@@ -18,6 +19,7 @@ import io.stackctl.node.agent.thread.RetryBackoff;
 import io.stackctl.node.agent.thread.WakeSignal;
 import io.stackctl.node.docker.ContainerRuntime;
 import io.stackctl.node.docker.Owner;
+import io.stackctl.node.image.BlobStore;
 import io.stackctl.node.limits.AgentLimits;
 import io.stackctl.node.limits.Limits;
 import io.stackctl.node.metrics.DurationHistogram;
@@ -49,6 +51,7 @@ public final class Agent implements AutoCloseable {
     private final ConnectivityProber ways;
     private final HostProber host;
     private final Optional<LoadedImages> images;
+    private final Optional<DownloadedFiles> files;
     private final DesiredStateApplier follower;
     private final ConditionMonitor conditions;
     private final ClockCheck clock;
@@ -116,6 +119,11 @@ public final class Agent implements AutoCloseable {
                 .flatMap(manager -> runtime.images()
                         .map(engine -> new LoadedImages(settings.owner().node(), manager, engine)));
         images.ifPresent(worker.images()::loadWith);
+        var layers = BlobStore.in(disk.sibling("project-files"));
+        this.files = link.channel()
+                .map(manager -> new DownloadedFiles(settings.owner().node(), manager, layers));
+        files.ifPresent(worker.images()::loadFilesWith);
+        worker.contents().keepLayersIn(layers);
         worker.images().users().storeIn(disk.sibling("image-users"));
         this.follower = new DesiredStateApplier(worker, reporter, plane, disk, this::followed);
         this.conditions = new ConditionMonitor(worker.leases()::now, () -> current.ifPresent(AgentSession::speak));
@@ -301,5 +309,6 @@ public final class Agent implements AutoCloseable {
         ways.close();
         clients.close();
         images.ifPresent(LoadedImages::close);
+        files.ifPresent(DownloadedFiles::close);
     }
 }

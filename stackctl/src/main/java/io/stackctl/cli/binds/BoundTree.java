@@ -2,20 +2,28 @@ package io.stackctl.cli.binds;
 
 import io.stackctl.cli.command.FileErrors;
 import io.stackctl.cluster.Bytes;
+import io.stackctl.spec.ContentVersion;
 import io.stackctl.spec.archive.ArchiveEntry;
 import io.stackctl.spec.archive.ArchiveLimits;
 import io.stackctl.spec.archive.Manifest;
 import io.stackctl.wire.ArchiveCodec;
+import io.stackctl.wire.ImageConfig;
+import io.stackctl.wire.StoredArchive;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.security.DigestOutputStream;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -55,7 +63,7 @@ final class BoundTree {
     record Rules(List<Path> within, Predicate<Path> ignores, Predicate<Path> tracks, Collection<Path> volumes) {}
 
     /** A packed tree. */
-    record Archive(Manifest manifest, Bytes content) {}
+    record Archive(ContentVersion version, Bytes content, Optional<LargeUpload> large) {}
 
     private BoundTree(BindSource source, Rules rules) {
         this.source = source;
@@ -244,7 +252,48 @@ final class BoundTree {
         }
         mountPoints.forEach((path, directory) -> addMountPoint(all, path, directory));
         var manifest = new Manifest(List.copyOf(all.values()));
-        return new Archive(manifest, Bytes.of(ArchiveCodec.pack(manifest, contents)));
+        return new Archive(
+                ArchiveCodec.version(manifest), Bytes.of(ArchiveCodec.pack(manifest, contents)), Optional.empty());
+    }
+
+    /** Like {@link #pack}, but leaves the contents to the image store, and never holds them in memory. */
+    Archive packLarge(Map<String, Boolean> mountPoints) throws BindProblem {
+        var all = new TreeMap<>(entries);
+        long room = ArchiveLimits.STORED_BYTES;
+        for (var file : files.entrySet()) {
+            var hash = ImageConfig.newDigest();
+            try (var in = Files.newInputStream(file.getValue(), LinkOption.NOFOLLOW_LINKS);
+                    var sink = new DigestOutputStream(OutputStream.nullOutputStream(), hash)) {
+                long size = bytes > ArchiveLimits.STORED_BYTES ? bytes : in.transferTo(sink);
+                room -= size;
+                if (room < 0) {
+                    throw BindProblem.invalid(
+                            "`" + source.name() + "` is larger than " + (ArchiveLimits.STORED_BYTES >> 20) + " MiB",
+                            TOO_LARGE);
+                }
+                all.put(
+                        file.getKey(),
+                        new ArchiveEntry.Regular(
+                                file.getKey(),
+                                mode(file.getValue()),
+                                (int) size,
+                                HexFormat.of().formatHex(hash.digest())));
+            } catch (IOException failure) {
+                throw unreadable(file.getKey(), failure);
+            }
+        }
+        mountPoints.forEach((path, directory) -> addMountPoint(all, path, directory));
+        StoredArchive.Sources sources =
+                file -> Files.newInputStream(Objects.requireNonNull(files.get(file.path())), LinkOption.NOFOLLOW_LINKS);
+        try {
+            var stored = StoredArchive.of(new Manifest(List.copyOf(all.values())), sources);
+            return new Archive(
+                    stored.version(),
+                    Bytes.of(stored.content()),
+                    Optional.of(new LargeUpload(source.name(), stored, sources)));
+        } catch (IOException failure) {
+            throw unreadable(ArchiveEntry.ROOT, failure);
+        }
     }
 
     /** Returns whether the path is now a directory. An empty file adds nothing to the archive's contents. */

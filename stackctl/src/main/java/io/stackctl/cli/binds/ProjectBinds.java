@@ -12,9 +12,7 @@ import io.stackctl.spec.Namespace;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StackSpec;
 import io.stackctl.spec.archive.ArchiveConfigs;
-import io.stackctl.spec.archive.ArchiveLimits;
 import io.stackctl.template.TerminalText;
-import io.stackctl.wire.ArchiveCodec;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -38,17 +36,20 @@ public final class ProjectBinds {
     private final Diagnostics.Collector diagnostics = new Diagnostics.Collector();
     private final TreeMap<Path, Resolved> resolved = new TreeMap<>();
     private final TreeMap<String, Bytes> archives = new TreeMap<>();
+    private final List<LargeUpload> large = new ArrayList<>();
 
     /**
      * The result.
      *
      * @param stack empty if there are errors
      * @param archives the contents of the configs that were added to the stack, by name
+     * @param large the uploads whose contents must be sent before the deploy
      * @param listing a line for each bind and each warning, for the plan
      */
     public record Result(
             Optional<StackSpec> stack,
             SortedMap<String, Bytes> archives,
+            List<LargeUpload> large,
             List<String> listing,
             Diagnostics diagnostics) {}
 
@@ -69,7 +70,7 @@ public final class ProjectBinds {
     public static Result resolve(ComposeFile file, StackSpec stack, Path directory, DeployedBinds deployed) {
         return hasBinds(file)
                 ? new ProjectBinds(file, stack, directory.toAbsolutePath().normalize(), deployed).resolve()
-                : new Result(Optional.of(stack), new TreeMap<>(), List.of(), Diagnostics.none());
+                : new Result(Optional.of(stack), new TreeMap<>(), List.of(), List.of(), Diagnostics.none());
     }
 
     /** Resolves the binds as for a first deploy. */
@@ -114,6 +115,7 @@ public final class ProjectBinds {
         return new Result(
                 Optional.of(rewritten).filter(_ -> !diagnostics.hasErrors()),
                 archives,
+                List.copyOf(large),
                 listing(resolver.warnings(resolved, bound)),
                 diagnostics.toDiagnostics());
     }
@@ -150,20 +152,24 @@ public final class ProjectBinds {
     private List<ConfigSpec> configs(Map<Path, Map<String, Boolean>> mountPoints) {
         var configs = new ArrayList<>(stack.configs());
         var packed = new TreeSet<Path>();
+        var uploads = new StackArchives(deployed.keepsWrites());
         for (var bind : resolved.values()) {
             var tree = files(bind);
             if (tree.isPresent()
                     && !diagnostics.hasErrors()
                     && packed.add(bind.home().path())) {
                 try {
-                    configs.add(config(
+                    uploads.add(
+                            configName(bind.home()),
                             bind.home(),
-                            tree.get().pack(mountPoints.getOrDefault(bind.home().path(), Map.of()))));
+                            tree.get(),
+                            mountPoints.getOrDefault(bind.home().path(), Map.of()));
                 } catch (BindProblem problem) {
                     diagnostics.add(problem.at(bind.source().span()));
                 }
             }
         }
+        uploads.all().forEach((name, upload) -> configs.add(config(name, upload)));
         configs.sort(Comparator.comparing(ConfigSpec::name));
         return configs;
     }
@@ -180,7 +186,7 @@ public final class ProjectBinds {
         return bind.syncedFiles().map(_ -> BoundTree.union(bind.home(), parts));
     }
 
-    private ConfigSpec config(BindSource source, BoundTree.Archive archive) throws BindProblem {
+    private String configName(BindSource source) throws BindProblem {
         var name = names.config(source);
         if (stack.externalConfigs().contains(name)
                 || stack.configs().stream().anyMatch(config -> config.name().equals(name))) {
@@ -188,17 +194,20 @@ public final class ProjectBinds {
                     "`" + source.name() + "` is uploaded as config " + name + ", which the file also declares",
                     "rename that config");
         }
-        archives.put(name, archive.content());
-        if (archives.values().stream().mapToLong(Bytes::size).sum() > ArchiveLimits.STACK_BYTES) {
-            throw BindProblem.invalid(
-                    "with `" + source.name() + "`, the uploaded files are larger than "
-                            + (ArchiveLimits.STACK_BYTES >> 20) + " MiB after compression",
-                    BoundTree.TOO_LARGE);
-        }
+        return name;
+    }
+
+    private ConfigSpec config(String name, StackArchives.Packed packed) {
+        archives.put(name, packed.archive().content());
+        packed.archive().large().ifPresent(large::add);
         return new ConfigSpec(
                 name,
-                new TreeMap<>(Map.of(Namespace.LABEL, stack.name(), ArchiveConfigs.SOURCE_LABEL, source.name())),
-                Optional.of(ArchiveCodec.version(archive.manifest())),
+                new TreeMap<>(Map.of(
+                        Namespace.LABEL,
+                        stack.name(),
+                        ArchiveConfigs.SOURCE_LABEL,
+                        packed.source().name())),
+                Optional.of(packed.archive().version()),
                 Optional.of(ArchiveConfigs.DRIVER));
     }
 
@@ -217,6 +226,8 @@ public final class ProjectBinds {
                 }
             }
         });
+        large.forEach(upload -> lines.add(TerminalText.singleLine("Large upload " + upload.name()
+                + ": stored encrypted with the cluster's images, which backups do not include")));
         warnings.forEach(warning -> lines.add(TerminalText.singleLine("WARNING: " + warning)));
         return lines;
     }

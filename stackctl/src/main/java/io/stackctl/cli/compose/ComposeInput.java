@@ -198,7 +198,8 @@ final class ComposeInput {
         }
         var listing = new ArrayList<>(binds.listing());
         var marked = HostSharing.of(stack).apply(deployed.keepsWrites(), listing::add);
-        return new ProjectBinds.Result(Optional.of(marked), binds.archives(), listing, binds.diagnostics());
+        return new ProjectBinds.Result(
+                Optional.of(marked), binds.archives(), binds.large(), listing, binds.diagnostics());
     }
 
     private static String ownName(ComposeFile file) {

@@ -1,6 +1,7 @@
 package io.stackctl.cli.compose;
 
 import io.stackctl.cli.binds.DeployedBinds;
+import io.stackctl.cli.binds.LargeUpload;
 import io.stackctl.cli.binds.ProjectBinds;
 import io.stackctl.cli.build.ProjectImages;
 import io.stackctl.cli.ci.SourceLocation;
@@ -68,6 +69,8 @@ public final class StackInput {
     /** The files that were read, if their images are built. */
     private Optional<ComposeFile> building = Optional.empty();
 
+    private List<LargeUpload> large = List.of();
+
     private Optional<ViolationLocator> locator = Optional.empty();
 
     /** Used by {@code FastParser}, for which reflective method calls are faster than field access. */
@@ -103,6 +106,7 @@ public final class StackInput {
         var deployed = reading == Reading.PROJECT ? deployed(context, stack, file) : DeployedBinds.NONE;
         var binds = files.binds(file, converted.stack().orElseThrow(), deployed);
         nowHonoured.addAll(binds.listing());
+        large = binds.large();
         var spec = binds.stack().orElseThrow();
         if (reading == Reading.PROJECT && deployed.keepsWrites()) {
             spec = ProjectLifecycle.marked(keepingAnonymousVolumes(spec));
@@ -174,7 +178,7 @@ public final class StackInput {
         build = true;
     }
 
-    /** With {@code --build} or {@code --project}, pins the services of the request to the images that it builds and delivers. */
+    /** With {@code --build} or {@code --project}, pins the services of the request to the images that it builds and delivers, and sends large files. */
     public Requests.Deploy withImages(
             CommandContext context,
             ClusterClient client,
@@ -182,9 +186,16 @@ public final class StackInput {
             ProjectImages.Delivery delivery,
             boolean quiet)
             throws CommandException, ClusterException, InterruptedException {
-        return building.isEmpty()
-                ? request
-                : new ProjectImages(context, client, delivery, quiet).resolve(building.get(), request, false);
+        if (building.isEmpty()) {
+            return request;
+        }
+        var uploads = delivery == ProjectImages.Delivery.NONE ? List.<LargeUpload>of() : large;
+        var pinned = new ProjectImages(context, client, delivery, quiet)
+                .resolve(building.get(), request, !uploads.isEmpty());
+        for (var upload : uploads) {
+            upload.send(context, client, request.stack().name(), quiet);
+        }
+        return pinned;
     }
 
     /** Returns each service's location in the files, by short name. Available once the files have been read. */

@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
             "  stackctl cluster backup -o /backup/today.backup --passphrase-file /etc/stackctl/passphrase",
             "",
             "The backup contains stacks and their history, secrets, configs, nodes, join tokens and the "
-                    + "root CA key. It does not contain named volumes or uploaded images.",
+                    + "root CA key. It does not contain named volumes, uploaded images or large project files.",
             "The cluster keeps running during the backup. An existing file is never overwritten."
         })
 public final class BackupClusterCommand implements Callable<Integer> {
@@ -72,7 +72,8 @@ public final class BackupClusterCommand implements Callable<Integer> {
     private void tell(String name, Label label, long size) {
         context.tell("cluster " + label.cluster() + " at revision " + label.revision() + ", " + size + " bytes: "
                 + contents(label) + ", join tokens and the root CA key");
-        context.tell("Named volumes and uploaded images are not included. After a restore, push the images again.");
+        context.tell(
+                "Named volumes and uploaded images are not included. After a restore, push the images again, and deploy projects with large bound files again.");
         context.tell("");
         context.tell("To restore it, run this command on a host that is not part of a cluster:");
         context.tell("");

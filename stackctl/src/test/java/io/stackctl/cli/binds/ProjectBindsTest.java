@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
@@ -312,13 +313,32 @@ class ProjectBindsTest {
     @Test
     void anUploadAboveALimitIsRefused() throws IOException {
         try (var file = new RandomAccessFile(project.write("sparse", "").toFile(), "rw")) {
-            file.setLength(ArchiveLimits.UNPACKED_BYTES + 1L);
+            file.setLength(ArchiveLimits.STORED_BYTES + 1L);
         }
         var noise = new byte[ArchiveLimits.STACK_BYTES];
         new Random(1).nextBytes(noise);
         Files.write(project.write("noise", ""), noise);
 
-        assertRefused(project.resolve("./sparse:/x:ro"), "larger than 64 MiB");
-        assertRefused(project.resolve("./noise:/x:ro"), "larger than 7 MiB after compression");
+        var older = new DeployedBinds(Map.of(), List.of(), false);
+
+        assertRefused(project.resolve("./sparse:/x:ro"), "larger than 256 MiB");
+        assertRefused(project.resolve(older, "./sparse:/x:ro"), "larger than 64 MiB");
+        assertRefused(project.resolve(older, "./noise:/x:ro"), "larger than 7 MiB after compression");
+    }
+
+    @Test
+    void theLargestUploadsMoveToTheImageStoreUntilTheRestFitsInTheDeploy() throws IOException {
+        for (int mebibytes : List.of(1, 3, 4)) {
+            var noise = new byte[mebibytes << 20];
+            new Random(mebibytes).nextBytes(noise);
+            Files.write(project.write("noise" + mebibytes, ""), noise);
+        }
+
+        assertThat(project.resolve("./noise1:/a:ro, ./noise4:/c:ro").large()).isEmpty();
+        var result = project.resolve("./noise1:/a:ro, ./noise3:/b:ro, ./noise4:/c:ro");
+
+        assertThat(result.large()).extracting(LargeUpload::name).containsExactly("./noise4");
+        assertThat(result.listing().getLast()).contains("./noise4", "backups do not include");
+        assertThat(result.archives().values()).allMatch(archive -> archive.size() < 4 << 20);
     }
 }

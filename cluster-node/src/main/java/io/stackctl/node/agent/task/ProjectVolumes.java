@@ -106,6 +106,10 @@ final class ProjectVolumes {
 
     /** A rollback leaves old tasks running, so their files are restored when the last task of another revision ends. */
     void ended(TaskRunnerContext tools, TaskKey key) throws RuntimeFailure {
+        var assigned = desired.map(picture -> picture.tasks().get(key));
+        if (assigned.isPresent()) {
+            tools.files().releaseLarge(assigned.get());
+        }
         var task = running.get(key);
         if (task == null) {
             return;
