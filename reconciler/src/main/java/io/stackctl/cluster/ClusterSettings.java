@@ -29,6 +29,8 @@ import java.util.function.Consumer;
  * @param wireguardPort the UDP port on which every node receives the traffic of encrypted networks; 0 for the default
  * @param waitsForVolumes whether a task waits for a lost or drained node that has its volume, instead of starting
  *     elsewhere with an empty one; false in a cluster that was created before volumes had locations
+ * @param rotatesLogs whether nodes limit the logs of new tasks for which nothing configures logging
+ * @param cleansImages whether a node that is low on disk space removes the unused images that it pulled
  */
 public record ClusterSettings(
         Optional<ClusterId> id,
@@ -43,7 +45,9 @@ public record ClusterSettings(
         int dataPathPort,
         Subnet dataPathRange,
         int wireguardPort,
-        boolean waitsForVolumes) {
+        boolean waitsForVolumes,
+        boolean rotatesLogs,
+        boolean cleansImages) {
     /** The same port as Docker's. Both can use it on one host because their VXLAN IDs differ. */
     public static final int DATA_PATH_PORT = 4789;
 
@@ -67,6 +71,8 @@ public record ClusterSettings(
     private static final int TASK_NAMES_FORMAT = 6;
 
     private static final int VOLUME_FORMAT = 7;
+
+    private static final int DISK_LIMITS_FORMAT = 8;
 
     /** The maximum number of removed nodes to remember. Bounded because every change rewrites the settings in full. */
     static final int REMOVED_MOST = 500;
@@ -99,6 +105,39 @@ public record ClusterSettings(
     /** Returns the configured WireGuard port, or 0 for the default, which yields to {@link #dataPathPort}. */
     public int chosenWireguardPort() {
         return wireguardPort == usualWireguardPort(dataPathPort) ? 0 : wireguardPort;
+    }
+
+    /** Creates settings without log rotation and image cleanup. */
+    public ClusterSettings(
+            Optional<ClusterId> id,
+            int format,
+            int taskHistory,
+            List<Subnet> addressPools,
+            int poolPrefix,
+            Optional<Subnet> lastSubnet,
+            Duration nodeDownAfter,
+            Optional<Bytes> contentKey,
+            SortedMap<NodeId, Instant> removedNodes,
+            int dataPathPort,
+            Subnet dataPathRange,
+            int wireguardPort,
+            boolean waitsForVolumes) {
+        this(
+                id,
+                format,
+                taskHistory,
+                addressPools,
+                poolPrefix,
+                lastSubnet,
+                nodeDownAfter,
+                contentKey,
+                removedNodes,
+                dataPathPort,
+                dataPathRange,
+                wireguardPort,
+                waitsForVolumes,
+                false,
+                false);
     }
 
     /** Creates settings with volume failover. */
@@ -236,6 +275,19 @@ public record ClusterSettings(
         return format >= VOLUME_FORMAT;
     }
 
+    /** Whether every manager can store {@link #rotatesLogs} and {@link #cleansImages}. */
+    public boolean storesDiskLimits() {
+        return format >= DISK_LIMITS_FORMAT;
+    }
+
+    public ClusterSettings rotatingLogs(boolean rotates) {
+        return copy(copy -> copy.rotatesLogs = rotates);
+    }
+
+    public ClusterSettings cleaningImages(boolean cleans) {
+        return copy(copy -> copy.cleansImages = cleans);
+    }
+
     public ClusterSettings waitingForVolumes(boolean waits) {
         return copy(copy -> copy.waitsForVolumes = waits);
     }
@@ -316,6 +368,8 @@ public record ClusterSettings(
         Subnet dataPathRange = dataPathRange();
         int wireguardPort = wireguardPort();
         boolean waitsForVolumes = waitsForVolumes();
+        boolean rotatesLogs = rotatesLogs();
+        boolean cleansImages = cleansImages();
 
         ClusterSettings build() {
             return new ClusterSettings(
@@ -331,7 +385,9 @@ public record ClusterSettings(
                     dataPathPort,
                     dataPathRange,
                     wireguardPort,
-                    waitsForVolumes);
+                    waitsForVolumes,
+                    rotatesLogs,
+                    cleansImages);
         }
     }
 }

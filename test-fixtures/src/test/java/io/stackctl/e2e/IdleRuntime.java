@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
@@ -194,7 +195,7 @@ public final class IdleRuntime implements ContainerRuntime {
     public List<OwnContainer> containers() {
         return containers.values().stream()
                 .map(found -> new OwnContainer(
-                        found.name(), found.name(), found.task(), found.condition() == Condition.RUNNING))
+                        found.name(), found.name(), found.task(), found.condition() == Condition.RUNNING, Set.of()))
                 .toList();
     }
 

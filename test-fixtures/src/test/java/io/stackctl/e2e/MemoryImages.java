@@ -41,6 +41,11 @@ final class MemoryImages implements EngineImages {
     }
 
     @Override
+    public List<String> ids() {
+        return names();
+    }
+
+    @Override
     public List<String> layers(String name) {
         return images.getOrDefault(name, List.of());
     }

@@ -8,11 +8,15 @@ import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.Status;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskKey;
+import io.stackctl.node.agent.task.TaskAbandonment;
+import io.stackctl.node.limits.AgentLimits;
 import io.stackctl.spec.ProjectLifecycle;
 import io.stackctl.spec.ServiceSpec;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -137,6 +141,12 @@ final class Agent {
             prepareSoon(key, container);
             return;
         }
+        if (world.now.isBefore(engine.pullsStallUntil)) {
+            world.coverage.hit(Fault.PULL_STALLED);
+            send(() -> world.leader.report(node, key, Phase.ACCEPTED, "pulling image: no progress", Optional.empty()));
+            prepareSoon(key, container);
+            return;
+        }
         if (Images.rejects(image(key))) {
             world.coverage.hit(Fault.TASK_REJECTED);
             become(key, container, Phase.REJECTED);
@@ -209,11 +219,35 @@ final class Agent {
             return;
         }
         container.stopping = true;
-        world.after(world.between(100, 3_000), () -> {
-            if (!container.ended()) {
-                become(key, container, Phase.SHUTDOWN);
-            }
-        });
+        var began = world.now;
+        world.after(world.between(100, 3_000), () -> kill(key, container, began));
+    }
+
+    /** Retries until the container exits, or until the real agent's rule lets the task end without that. */
+    private void kill(TaskKey key, Container container, Instant began) {
+        if (container.ended()) {
+            return;
+        }
+        var spec = engine.kills() || !container.live() ? Optional.<ServiceSpec>empty() : spec(key);
+        if (spec.isEmpty()) {
+            become(key, container, Phase.SHUTDOWN);
+            return;
+        }
+        var obstacle = TaskAbandonment.obstacle(spec.get(), container.slot, Set.of());
+        boolean overdue = !world.now.isBefore(began.plus(AgentLimits.STOP_PATIENCE));
+        if (overdue && obstacle.isEmpty()) {
+            world.coverage.hit(Fault.UNKILLABLE_TASK_ABANDONED);
+            engine.survivors.add(spec.get());
+            become(key, container, Phase.SHUTDOWN);
+            return;
+        }
+        if (overdue) {
+            world.coverage.hit(Fault.UNKILLABLE_TASK_HELD);
+        }
+        var phase = container.phase;
+        send(() -> world.leader.report(
+                node, key, phase, Optional.of(Task.STOP_FAILURE + obstacle.orElse("it survives SIGKILL"))));
+        world.after(RESEND, () -> kill(key, container, began));
     }
 
     void become(TaskKey key, Container container, Phase phase) {

@@ -1,8 +1,11 @@
 package io.stackctl.simulation;
 
 import io.stackctl.cluster.Phase;
+import io.stackctl.spec.ServiceSpec;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * A node's simulated Docker Engine, which may be unresponsive for a long time. Its containers either survive or die
@@ -14,6 +17,13 @@ final class AgentEngine {
     private final World world;
     private final Agent agent;
     boolean answers = true;
+    /** Until then, pulls make no progress. */
+    Instant pullsStallUntil = Instant.EPOCH;
+    /** Until then, containers survive SIGKILL. */
+    Instant killsFailUntil = Instant.EPOCH;
+    /** The specs of the tasks that have ended although their container survives until {@link #killsFailUntil}. */
+    final List<ServiceSpec> survivors = new ArrayList<>();
+
     private Instant silentSince = Instant.EPOCH;
 
     AgentEngine(World world, Agent agent) {
@@ -43,6 +53,17 @@ final class AgentEngine {
         });
         agent.prepareAll();
         agent.followAll();
+    }
+
+    void failKills(Instant until) {
+        if (kills()) {
+            survivors.clear();
+            killsFailUntil = until;
+        }
+    }
+
+    boolean kills() {
+        return !world.now.isBefore(killsFailUntil);
     }
 
     /** Returns whether a process that exits now does so unobserved. */

@@ -9,6 +9,7 @@ import io.stackctl.spec.Mode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -52,6 +53,7 @@ final class FaultInjector {
             if (world.now.isBefore(end)) {
                 strike();
                 condition();
+                hang();
                 next();
             }
         });
@@ -88,6 +90,22 @@ final class FaultInjector {
                 world.setConditions(node);
             }
         });
+    }
+
+    /** Stalls a node's pulls, or makes its containers survive SIGKILL. Has its own random source too. */
+    private void hang() {
+        var random = new SplittableRandom(world.now.toEpochMilli() * 37 + end.toEpochMilli());
+        var agents = List.copyOf(world.agents.values());
+        if (random.nextInt(6) > 0) {
+            return;
+        }
+        var engine = agents.get(random.nextInt(agents.size())).engine;
+        var until = Collections.min(List.of(end, world.now.plusSeconds(20 + random.nextInt(70))));
+        if (random.nextInt(3) == 0) {
+            engine.pullsStallUntil = until;
+        } else {
+            engine.failKills(until);
+        }
     }
 
     private List<Node> nodes() {

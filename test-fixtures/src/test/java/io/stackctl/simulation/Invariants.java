@@ -52,6 +52,8 @@ final class Invariants {
                 new TaskHistoryBounded(),
                 new EventuallyConverges(),
                 new WaitsEnd(),
+                new WaitsHaveReasons(),
+                new SurvivorsWriteNothing(),
                 new Shortages());
     }
 }

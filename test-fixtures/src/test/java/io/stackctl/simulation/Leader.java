@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -32,7 +33,7 @@ final class Leader {
     /** The most ticks allowed at one instant. More means that the reconciler does not converge. */
     private static final int TICKS = 40;
 
-    private record Report(NodeId node, TaskKey task, Phase phase, Optional<String> error) {}
+    private record Report(NodeId node, TaskKey task, Phase phase, String message, Optional<String> error) {}
 
     /** Whether invariants see each change of a task. */
     boolean traced = true;
@@ -73,7 +74,11 @@ final class Leader {
     }
 
     void report(NodeId node, TaskKey task, Phase phase, Optional<String> error) {
-        reports.add(new Report(node, task, phase, error));
+        report(node, task, phase, phase.name().toLowerCase(Locale.ROOT), error);
+    }
+
+    void report(NodeId node, TaskKey task, Phase phase, String message, Optional<String> error) {
+        reports.add(new Report(node, task, phase, message, error));
         hears(node);
         news = true;
     }
@@ -208,7 +213,7 @@ final class Leader {
         var status = new Status(
                 report.phase(),
                 world.now,
-                "reported",
+                report.message(),
                 report.error(),
                 Optional.empty(),
                 Optional.empty(),

@@ -44,6 +44,8 @@ final class OperatorScenario {
                 new AssignmentsComplete(),
                 new EventuallyConverges(),
                 new WaitsEnd(),
+                new WaitsHaveReasons(),
+                new SurvivorsWriteNothing(),
                 new PlacedTogether()));
         if (thorough) {
             invariants.addAll(List.of(

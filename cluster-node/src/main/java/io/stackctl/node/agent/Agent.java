@@ -7,6 +7,7 @@ import io.stackctl.cluster.Revision;
 import io.stackctl.node.agent.condition.ClockCheck;
 import io.stackctl.node.agent.condition.ConditionMonitor;
 import io.stackctl.node.agent.image.DownloadedFiles;
+import io.stackctl.node.agent.image.ImageCleanup;
 import io.stackctl.node.agent.image.LoadedImages;
 import io.stackctl.node.agent.link.ManagerLink;
 import io.stackctl.node.agent.link.ManagerLink.LinkBroken;
@@ -19,7 +20,9 @@ import io.stackctl.node.agent.thread.RetryBackoff;
 import io.stackctl.node.agent.thread.WakeSignal;
 import io.stackctl.node.docker.ContainerRuntime;
 import io.stackctl.node.docker.Owner;
+import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.image.BlobStore;
+import io.stackctl.node.io.DiskUsage;
 import io.stackctl.node.limits.AgentLimits;
 import io.stackctl.node.limits.Limits;
 import io.stackctl.node.metrics.DurationHistogram;
@@ -52,6 +55,7 @@ public final class Agent implements AutoCloseable {
     private final HostProber host;
     private final Optional<LoadedImages> images;
     private final Optional<DownloadedFiles> files;
+    private final Optional<ImageCleanup> cleanup;
     private final DesiredStateApplier follower;
     private final ConditionMonitor conditions;
     private final ClockCheck clock;
@@ -125,6 +129,15 @@ public final class Agent implements AutoCloseable {
         files.ifPresent(worker.images()::loadFilesWith);
         worker.contents().keepLayersIn(layers);
         worker.images().users().storeIn(disk.sibling("image-users"));
+        worker.images().pulled().storeIn(disk.sibling("pulled-images"));
+        this.cleanup = link.channel()
+                .flatMap(manager -> runtime.images()
+                        .map(engine -> new ImageCleanup(
+                                runtime,
+                                engine,
+                                worker.images().pulled(),
+                                ImageCleanup.UsedImages.from(manager),
+                                () -> needsSpace(runtime))));
         this.follower = new DesiredStateApplier(worker, reporter, plane, disk, this::followed);
         this.conditions = new ConditionMonitor(worker.leases()::now, () -> current.ifPresent(AgentSession::speak));
         this.clock = new ClockCheck(InstantSource.system(), worker.leases()::now);
@@ -151,6 +164,7 @@ public final class Agent implements AutoCloseable {
         worker.start();
         follower.start();
         images.ifPresent(LoadedImages::start);
+        cleanup.ifPresent(ImageCleanup::start);
         conditions.start();
         descriptions.start();
         sessions.start();
@@ -197,6 +211,20 @@ public final class Agent implements AutoCloseable {
     /** Reports that the node trusts the root certificate with this digest and has a certificate that chains to it. */
     public void certified(String root) {
         current.ifPresent(session -> session.certified(root));
+    }
+
+    /** The condition lags, and also covers the daemon's directory, so the engine's disk is measured again. */
+    private boolean needsSpace(ContainerRuntime runtime) {
+        try {
+            if (!worker.cleansImages() || !conditions().has(NodeCondition.Kind.DISK_LOW)) {
+                return false;
+            }
+            var root = runtime.describe().rootDirectory();
+            return root.isPresent() && DiskUsage.of(root.get()).low();
+        } catch (IOException | RuntimeFailure failure) {
+            LOG.debug("cannot measure the engine's disk: {}", failure.getMessage());
+            return false;
+        }
     }
 
     private void newsOfTasks() {
@@ -310,5 +338,6 @@ public final class Agent implements AutoCloseable {
         clients.close();
         images.ifPresent(LoadedImages::close);
         files.ifPresent(DownloadedFiles::close);
+        cleanup.ifPresent(ImageCleanup::close);
     }
 }

@@ -232,6 +232,9 @@ final class AgentSession {
             case STANDING -> {
                 goBy(message.getStanding().getHeartbeatMillis());
                 write(message.getStanding().getFormats());
+                worker.limitDiskUse(
+                        message.getStanding().getRotatesLogs(),
+                        message.getStanding().getCleansImages());
                 session.told(message.getStanding());
             }
             case WELCOME, KIND_NOT_SET -> throw new LinkBroken("the manager sent an unexpected message");

@@ -11,6 +11,7 @@ import io.stackctl.node.docker.ContainerRuntime;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.docker.RuntimeFailure.Kind;
 import io.stackctl.node.limits.AgentLimits;
+import io.stackctl.node.limits.FairLimit;
 import io.stackctl.wire.proto.ExecInput;
 import io.stackctl.wire.proto.ExecOutput;
 import io.stackctl.wire.proto.ExecRequest;
@@ -35,6 +36,7 @@ final class TaskCommands {
     private final Worker worker;
     private final ContainerRuntime runtime;
     private final Processes processes;
+    private final FairLimit commands = new FairLimit(AgentLimits.COMMANDS);
     private final Map<String, Thread> running = new ConcurrentHashMap<>();
 
     TaskCommands(ManagerLink link, Worker worker, ContainerRuntime runtime, Processes processes) {
@@ -57,24 +59,27 @@ final class TaskCommands {
     }
 
     private void run(ExecRequest request) {
+        var permit = commands.tryAcquire(worker.stack(request.getStart().getTaskId()));
         try (var client = link.openCommand()) {
             if (client.send(
                     ExecOutput.newBuilder().setRequestId(request.getId()).build())) {
-                serve(request.getStart(), client);
+                serve(request.getStart(), permit.isPresent(), client);
             }
         } catch (LinkBroken broken) {
             LOG.info("cannot send the output of a command: {}", broken.getMessage());
         } catch (InterruptedException _) {
             // The agent is stopping.
         } finally {
+            permit.ifPresent(FairLimit.Permit::close);
             running.remove(request.getId());
         }
     }
 
-    private void serve(ExecStart start, CommandStream client) throws LinkBroken, InterruptedException {
+    private void serve(ExecStart start, boolean admitted, CommandStream client)
+            throws LinkBroken, InterruptedException {
         ContainerCommand command;
         try {
-            command = begin(start);
+            command = begin(start, admitted);
         } catch (RuntimeFailure failure) {
             if (client.send(refused(failure))) {
                 client.finish();
@@ -89,8 +94,8 @@ final class TaskCommands {
         }
     }
 
-    private ContainerCommand begin(ExecStart start) throws RuntimeFailure {
-        if (running.size() > AgentLimits.COMMANDS) {
+    private ContainerCommand begin(ExecStart start, boolean admitted) throws RuntimeFailure {
+        if (!admitted) {
             throw new RuntimeFailure(
                     Kind.REFUSED,
                     "this node is already running the maximum of " + AgentLimits.COMMANDS + " client commands");

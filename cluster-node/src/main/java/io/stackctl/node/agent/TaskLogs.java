@@ -11,6 +11,7 @@ import io.stackctl.node.docker.ContainerRuntime.LogQuery;
 import io.stackctl.node.docker.ContainerRuntime.LogStream;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.io.MergedLines;
+import io.stackctl.node.limits.FairLimit;
 import io.stackctl.node.limits.LogLimits;
 import io.stackctl.wire.LogMarks;
 import io.stackctl.wire.proto.LogChunk;
@@ -39,6 +40,7 @@ final class TaskLogs {
     private final ManagerLink link;
     private final Worker worker;
     private final ContainerRuntime runtime;
+    private final FairLimit requests = new FairLimit(LogLimits.REQUESTS);
     private final Map<String, Publication> publications = new ConcurrentHashMap<>();
 
     TaskLogs(NodeId node, ManagerLink link, Worker worker, ContainerRuntime runtime) {
@@ -89,8 +91,12 @@ final class TaskLogs {
         }
 
         private void run() {
+            var permit = requests.tryAcquire(request.getTaskIdsList().stream()
+                    .findFirst()
+                    .map(worker::stack)
+                    .orElse(""));
             try {
-                if (publications.size() > LogLimits.REQUESTS) {
+                if (permit.isEmpty()) {
                     errors.add("node " + node + " is already serving the maximum of " + LogLimits.REQUESTS
                             + " log requests");
                 } else {
@@ -110,6 +116,7 @@ final class TaskLogs {
             } finally {
                 readers.forEach(Thread::interrupt);
                 lines.close();
+                permit.ifPresent(FairLimit.Permit::close);
                 publications.remove(request.getId(), this);
             }
         }

@@ -34,6 +34,7 @@ import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.docker.image.Images;
 import io.stackctl.node.docker.mount.SecretFiles;
 import io.stackctl.node.limits.AgentLimits;
+import io.stackctl.node.limits.FairLimit;
 import io.stackctl.node.limits.Limits;
 import io.stackctl.node.volume.UsedVolumes;
 import io.stackctl.spec.Immutable;
@@ -42,7 +43,6 @@ import io.stackctl.view.NetworkAssignment;
 import io.stackctl.view.NodePicture;
 import io.stackctl.view.TaskAssignment;
 import java.nio.file.Files;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -53,7 +53,6 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.Semaphore;
 
 /**
  * Runs the tasks of the desired node state: one runner per task, plus their networks and files. Removes whatever is no
@@ -78,6 +77,7 @@ public final class Worker implements AutoCloseable {
     /** Whether any task in the desired state has a lease. */
     private volatile boolean leased;
 
+    private volatile boolean cleansImages;
     private boolean started;
     private boolean closed;
 
@@ -114,7 +114,7 @@ public final class Worker implements AutoCloseable {
                 new KernelProcesses(),
                 clock,
                 TaskRunnerContext.Retry.USUAL,
-                new Semaphore(AgentLimits.STARTS_IN_FLIGHT, true),
+                new FairLimit(AgentLimits.STARTS_IN_FLIGHT),
                 Files::exists,
                 sockets,
                 volumes,
@@ -237,21 +237,31 @@ public final class Worker implements AutoCloseable {
         }
     }
 
+    /** Applies the cluster's settings, which a session receives before its first task. Existing containers are unaffected. */
+    void limitDiskUse(boolean rotateLogs, boolean cleanImages) {
+        tools.runtime().rotateLogs(rotateLogs);
+        cleansImages = cleanImages;
+    }
+
+    boolean cleansImages() {
+        return cleansImages;
+    }
+
     /** Replaces all registry credentials. Call before passing the state that they came with to {@link #follow}. */
     void logIn(Map<RegistryCredentialCache.Key, RegistryLogin> logins) {
         tools.logins().replace(logins);
     }
 
     /**
-     * Returns the tasks that this state shuts down, with their stop grace periods. Tasks already told to stop are
+     * Returns the tasks that this state shuts down. Tasks already told to stop are
      * omitted because the managers wait for them, unless the node was disconnected: managers do not wait for a node
      * that is down.
      */
-    private Map<TaskKey, Duration> unwanted(NodePicture picture, boolean wasAway) {
-        var unwanted = new TreeMap<TaskKey, Duration>();
+    private Map<TaskKey, TaskAssignment> unwanted(NodePicture picture, boolean wasAway) {
+        var unwanted = new TreeMap<TaskKey, TaskAssignment>();
         picture.tasks().forEach((key, task) -> {
             if (task.desired().compareTo(Desired.SHUTDOWN) >= 0) {
-                unwanted.put(key, task.spec().container().stopGrace());
+                unwanted.put(key, task);
             }
         });
         var statuses = tools.reporter().statuses();
@@ -263,7 +273,7 @@ public final class Worker implements AutoCloseable {
             if (ended || (orders.ends() && !wasAway)) {
                 unwanted.remove(key);
             } else if (!picture.tasks().containsKey(key)) {
-                unwanted.put(key, orders.assignment().spec().container().stopGrace());
+                unwanted.put(key, orders.assignment());
             }
         });
         return unwanted;
@@ -375,6 +385,15 @@ public final class Worker implements AutoCloseable {
                 .map(assignment -> new NamedContainer(assignment.key(), Labels.containerName(assignment)));
     }
 
+    /** The name under which work for this task counts against shared limits; empty text for an unknown task. */
+    synchronized String stack(String task) {
+        return Optional.ofNullable(byTask.get(task))
+                .map(runners::get)
+                .map(running ->
+                        FairLimit.stackOf(running.runner().orders().assignment().spec()))
+                .orElse("");
+    }
+
     /** Returns the container names of all tasks, including containers not created yet. */
     synchronized List<NamedContainer> containers() {
         return runners.values().stream()
@@ -417,6 +436,7 @@ public final class Worker implements AutoCloseable {
         keeper.close();
         tools.staleTasks().close();
         Threads.end(threads, Limits.CLOSE_WAIT);
+        tools.images().cancelAll();
         sweeper.close();
     }
 }

@@ -9,6 +9,7 @@ import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -118,6 +119,9 @@ public interface ContainerRuntime extends AutoCloseable {
      */
     Created create(ContainerDefinition order) throws RuntimeFailure;
 
+    /** Sets whether to limit the logs of new containers for which neither their spec nor the engine configures logging. */
+    default void rotateLogs(boolean rotate) {}
+
     /** Starts a container unless it is already running. */
     void start(String container) throws RuntimeFailure;
 
@@ -173,8 +177,8 @@ public interface ContainerRuntime extends AutoCloseable {
         }
     }
 
-    /** An entry in the container list. */
-    record OwnContainer(String container, String name, String task, boolean running) {}
+    /** An entry in the container list. {@code written} has the volume names and host paths that it mounts for writing. */
+    record OwnContainer(String container, String name, String task, boolean running, Set<String> written) {}
 
     /** A live stream of engine events. {@link #close} may be called from another thread and ends a blocked call. */
     interface EventStream extends AutoCloseable {

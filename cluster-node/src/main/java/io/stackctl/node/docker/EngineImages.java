@@ -17,6 +17,9 @@ public interface EngineImages {
     /** Returns the tags of an image, as {@code NAME:TAG}; empty if the image does not exist. */
     List<String> tags(String image) throws RuntimeFailure;
 
+    /** The IDs of all images, including those without a tag. */
+    List<String> ids() throws RuntimeFailure;
+
     /** Returns the digests of an image's uncompressed layers, from the bottom up; empty if the image does not exist. */
     List<String> layers(String name) throws RuntimeFailure;
 

@@ -27,8 +27,10 @@ import io.stackctl.node.agent.task.TaskRunnerContext;
 import io.stackctl.node.agent.task.TaskSockets;
 import io.stackctl.node.docker.Owner;
 import io.stackctl.node.docker.image.Images;
+import io.stackctl.node.docker.image.PullLimits;
 import io.stackctl.node.docker.mount.SecretFiles;
 import io.stackctl.node.limits.AgentLimits;
+import io.stackctl.node.limits.FairLimit;
 import io.stackctl.node.volume.UsedVolumes;
 import io.stackctl.view.AssignedFile.ContentKey;
 import io.stackctl.view.NodePicture;
@@ -44,7 +46,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** A worker on a fake engine. The worker can be restarted; the engine and the files persist. */
@@ -72,6 +73,9 @@ public final class WorkerFixture implements AutoCloseable {
 
     public final AtomicInteger engineAsked = new AtomicInteger();
     public Worker worker;
+
+    /** Applies from the next {@link #restartWorker}. */
+    public PullLimits pullLimits = PullLimits.USUAL;
 
     /** Commands that were sent a hangup, as container ID and process ID. */
     final List<String> hungUp = new CopyOnWriteArrayList<>();
@@ -117,7 +121,7 @@ public final class WorkerFixture implements AutoCloseable {
         return new TaskRunnerContext(
                 owner,
                 engine,
-                new Images(engine),
+                new Images(engine, pullLimits),
                 files,
                 new Networks(engine, NetworkJoiner.NONE),
                 new NodePublishedPorts(frontend -> Optional.ofNullable(takenPorts.get(frontend.port()))),
@@ -130,7 +134,7 @@ public final class WorkerFixture implements AutoCloseable {
                 new FakeProcesses(engine, this::openPorts, hungUp),
                 () -> Instant.EPOCH,
                 new TaskRunnerContext.Retry(ENGINE_TRIES, Duration.ofMillis(1), Duration.ofMillis(5)),
-                new Semaphore(AgentLimits.STARTS_IN_FLIGHT),
+                new FairLimit(AgentLimits.STARTS_IN_FLIGHT),
                 path -> !missingPaths.contains(path),
                 TaskSockets.UNCHANGED,
                 UsedVolumes.NONE,

@@ -14,6 +14,8 @@ public final class SettingsCodec {
         var message = ClusterSettingsMessage.newBuilder()
                 .setFormat(settings.format())
                 .setWaitsForVolumes(settings.waitsForVolumes())
+                .setRotatesLogs(settings.rotatesLogs())
+                .setCleansImages(settings.cleansImages())
                 .setTaskHistory(settings.taskHistory())
                 .setPoolPrefix(settings.poolPrefix())
                 .setNodeDownAfter(Scalars.toMessage(settings.nodeDownAfter()));
@@ -56,6 +58,8 @@ public final class SettingsCodec {
                         ? Scalars.fromMessage(message.getDataPathRange())
                         : ClusterSettings.DATA_PATH_RANGE,
                 message.getWireguardPort(),
-                message.getWaitsForVolumes());
+                message.getWaitsForVolumes(),
+                message.getRotatesLogs(),
+                message.getCleansImages());
     }
 }

@@ -239,6 +239,8 @@ public final class ResponseMessages {
                 List.copyOf(cluster.getExternalsList()),
                 cluster.getPoolSubnets(),
                 cluster.getUsedSubnets(),
-                cluster.hasVolumeFailover() ? Optional.of(cluster.getVolumeFailover()) : Optional.empty());
+                cluster.hasVolumeFailover() ? Optional.of(cluster.getVolumeFailover()) : Optional.empty(),
+                cluster.hasLogRotation() ? Optional.of(cluster.getLogRotation()) : Optional.empty(),
+                cluster.hasImageCleanup() ? Optional.of(cluster.getImageCleanup()) : Optional.empty());
     }
 }

@@ -173,6 +173,7 @@ public final class Responses {
      * @param usedSubnets the number of those subnets that are in use
      * @param volumeFailover whether tasks leave their volumes behind when a node is lost; empty until all managers know
      *     volume locations
+     * @param logRotation empty until all managers have the setting, as is {@code imageCleanup}
      */
     public record SwarmSettings(
             List<String> addressPools,
@@ -185,7 +186,9 @@ public final class Responses {
             List<String> externals,
             long poolSubnets,
             long usedSubnets,
-            Optional<Boolean> volumeFailover) {}
+            Optional<Boolean> volumeFailover,
+            Optional<Boolean> logRotation,
+            Optional<Boolean> imageCleanup) {}
 
     /** The status of the Docker Engine. {@code problem} is empty while the engine responds. */
     public record Engine(String socket, String version, String problem) {}

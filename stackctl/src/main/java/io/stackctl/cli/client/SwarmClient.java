@@ -126,7 +126,9 @@ public final class SwarmClient {
             Optional<Integer> dataPathPort,
             String dataPathRange,
             Optional<Integer> wireguardPort,
-            Optional<Boolean> volumeFailover) {}
+            Optional<Boolean> volumeFailover,
+            Optional<Boolean> logRotation,
+            Optional<Boolean> imageCleanup) {}
 
     /**
      * Changes to the connected node: its addresses, a manager to contact, and how it routes published ports. Empty
@@ -284,6 +286,8 @@ public final class SwarmClient {
         update.certificateLife().map(Duration::toSeconds).ifPresent(request::setCertificateLifeSeconds);
         update.autolock().ifPresent(request::setAutolock);
         update.volumeFailover().ifPresent(request::setVolumeFailover);
+        update.logRotation().ifPresent(request::setLogRotation);
+        update.imageCleanup().ifPresent(request::setImageCleanup);
         update.dataPathPort().ifPresent(request::setDataPathPort);
         update.wireguardPort().ifPresent(request::setWireguardPort);
         request.setDataPathRange(update.dataPathRange());

@@ -183,6 +183,8 @@ public final class DoctorCommand implements Callable<Integer> {
                     .ifPresent(swarm -> found.addAll(
                             AddressChecks.ofPools(swarm.addressPools(), swarm.usedSubnets(), swarm.poolSubnets())));
             found.addAll(Ipv6Checks.of(nodes.nodes(), networks));
+            status.swarm()
+                    .ifPresent(swarm -> found.addAll(DiskGrowthChecks.of(swarm.logRotation(), swarm.imageCleanup())));
             var tasks = client.tasks(Optional.empty(), List.of());
             found.addAll(VolumeChecks.of(tasks, status.swarm().flatMap(Responses.SwarmSettings::volumeFailover)));
             found.addAll(TaskChecks.of(TaskRows.warnings(

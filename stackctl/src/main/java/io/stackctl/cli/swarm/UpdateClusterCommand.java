@@ -70,6 +70,23 @@ public final class UpdateClusterCommand implements Callable<Integer> {
                     + "or let them wait for their data (false)")
     private Optional<Boolean> volumeFailover = Optional.empty();
 
+    @Option(
+            names = "--log-rotation",
+            arity = "0..1",
+            fallbackValue = "true",
+            paramLabel = "true|false",
+            description = "Rotate the logs of new tasks, unless their service or their engine configures logging")
+    private Optional<Boolean> logRotation = Optional.empty();
+
+    @Option(
+            names = "--image-cleanup",
+            arity = "0..1",
+            fallbackValue = "true",
+            paramLabel = "true|false",
+            description =
+                    "When a node is low on disk space, remove the images that it pulled and no retained revision uses")
+    private Optional<Boolean> imageCleanup = Optional.empty();
+
     @Mixin
     private final ExternalAuthorityOption externals = new ExternalAuthorityOption();
 
@@ -109,7 +126,9 @@ public final class UpdateClusterCommand implements Callable<Integer> {
                             dataPaths.port,
                             dataPaths.range,
                             dataPaths.wireguardPort,
-                            volumeFailover));
+                            volumeFailover,
+                            logRotation,
+                            imageCleanup));
             context.printLine("Swarm updated.");
             if (unlockKey.isPresent()) {
                 UnlockKeyCommand.printUnlock(context, unlockKey.get());
@@ -151,6 +170,8 @@ public final class UpdateClusterCommand implements Callable<Integer> {
                 || nodeDownAfter.isPresent()
                 || autolock.isPresent()
                 || volumeFailover.isPresent()
+                || logRotation.isPresent()
+                || imageCleanup.isPresent()
                 || externals.given()
                 || dataPaths.given();
     }

@@ -64,6 +64,8 @@ final class SwarmSection {
         text.append(" Dispatcher:\n");
         line(text, "  Heartbeat Period", Durations.human(swarm.nodeDownAfter()));
         swarm.volumeFailover().ifPresent(failover -> line(text, "  Volume Failover", failover));
+        swarm.logRotation().ifPresent(rotation -> line(text, "  Log Rotation", rotation));
+        swarm.imageCleanup().ifPresent(cleanup -> line(text, "  Image Cleanup", cleanup));
         text.append(" CA Configuration:\n");
         line(text, "  Expiry Duration", Durations.human(swarm.certificateLife()));
         if (!swarm.externals().isEmpty()) {

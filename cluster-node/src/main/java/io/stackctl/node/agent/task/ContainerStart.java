@@ -30,11 +30,13 @@ final class ContainerStart {
     /** What the task must wait for; empty if it may start now. */
     Optional<String> obstacle(TaskAssignment task) {
         return tools.leases().allow(task)
-                ? tools.staleTasks().obstacle()
+                ? tools.staleTasks().obstacle(task)
                 : Optional.of("waiting for a manager to confirm this node's lease");
     }
 
-    void run(TaskAssignment task, ContainerState container) throws RuntimeFailure, InterruptedException {
+    /** Starts nothing if the task is told to stop while it waits for its turn. */
+    void run(TaskAssignment task, ContainerState container, StartQueue queue)
+            throws RuntimeFailure, InterruptedException {
         var spec = task.spec().container();
         var fromHost = spec.mounts().stream()
                 .filter(mount -> !tools.sockets().redirects(spec, mount))
@@ -44,7 +46,10 @@ final class ContainerStart {
             throw new RuntimeFailure(Kind.REFUSED, missing.get());
         }
         tools.sockets().beforeStart(spec);
-        tools.starts().acquire();
+        var turn = queue.await(task);
+        if (turn.isEmpty()) {
+            return;
+        }
         outage.starts();
         neverRan = false;
         try {
@@ -52,7 +57,7 @@ final class ContainerStart {
         } catch (RuntimeFailure failure) {
             throw failure.unreachable() ? failure : failed(container, failure);
         } finally {
-            tools.starts().release();
+            turn.get().close();
         }
     }
 

@@ -8,6 +8,7 @@ import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.docker.RuntimeFailure.Kind;
 import io.stackctl.node.docker.image.Images;
 import io.stackctl.node.limits.AgentLimits;
+import io.stackctl.node.limits.FairLimit;
 import io.stackctl.spec.Command;
 import io.stackctl.spec.Healthcheck;
 import io.stackctl.spec.Hooks;
@@ -28,7 +29,7 @@ final class PreStartHooks {
     private final Runnable signal;
     private Optional<Images.Pull> pull = Optional.empty();
 
-    /** {@code signal} is called when a pull ends. */
+    /** {@code signal} is called when a pull has news. */
     PreStartHooks(TaskRunnerContext tools, Runnable signal) {
         this.tools = tools;
         this.signal = signal;
@@ -76,7 +77,7 @@ final class PreStartHooks {
             throws RuntimeFailure, InterruptedException {
         var hook = hooks(task).get(index);
         if (hook.image().isPresent() && !hasImage(task, hook.image().get())) {
-            return Optional.of("pulling image " + hook.image().get());
+            return pull.map(Images.Pull::message);
         }
         var networks = new ArrayList<NetworkAssignment>();
         for (var address : task.addresses()) {
@@ -91,16 +92,13 @@ final class PreStartHooks {
             return Optional.of(NamespaceOwners.WAIT);
         }
         var definition = definition(task, main, index, networks).joining(modes.get());
-        tools.starts().acquire();
-        try {
+        try (var _ = tools.starts().acquire(FairLimit.stackOf(task.spec()))) {
             tools.runtime().start(tools.runtime().create(definition).container());
         } catch (RuntimeFailure failure) {
             throw failure.unreachable()
                     ? failure
                     : new RuntimeFailure(
                             Kind.REFUSED, "cannot start pre_start hook " + (index + 1) + ": " + failure.text());
-        } finally {
-            tools.starts().release();
         }
         return Optional.empty();
     }
@@ -108,20 +106,19 @@ final class PreStartHooks {
     private boolean hasImage(TaskAssignment task, String image) throws RuntimeFailure {
         if (pull.isPresent()) {
             var started = pull.get();
+            pull = Optional.empty();
             if (!started.done()) {
+                pull = Optional.of(started);
                 return false;
             }
-            pull = Optional.empty();
-            started.check();
             new ScopeCheck(tools, task).mayUse(image);
         }
         if (tools.images().present(image)) {
             new ScopeCheck(tools, task).image(image);
             return true;
         }
-        var started = tools.images().pull(image, tools.logins().find(task.key().service(), image));
-        pull = Optional.of(started);
-        started.whenDone(signal);
+        pull = Optional.of(
+                tools.images().pull(task, image, tools.logins().find(task.key().service(), image), signal));
         return false;
     }
 

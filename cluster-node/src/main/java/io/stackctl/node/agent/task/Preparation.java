@@ -1,7 +1,6 @@
 package io.stackctl.node.agent.task;
 
 import io.stackctl.cluster.Desired;
-import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.TaskAddress;
 import io.stackctl.node.docker.ContainerDefinition.FileBind;
 import io.stackctl.node.docker.ContainerRuntime.Created;
@@ -49,7 +48,7 @@ final class Preparation {
         record Waits(String message) implements Progress {}
     }
 
-    Progress step(TaskAssignment task) throws RuntimeFailure, InterruptedException {
+    Progress step(TaskAssignment task, StartQueue queue) throws RuntimeFailure, InterruptedException {
         // Check this before slow steps: there is no point in pulling the image for an unreachable task.
         var obstacle = tools.publications().obstacle(task.key().service());
         if (obstacle.isPresent()) {
@@ -68,7 +67,7 @@ final class Preparation {
         // The pull policy is about registries. A stored image never changes, and has no other source.
         var policy = StoredReference.parse(container.image()).isPresent() ? PullPolicy.MISSING : container.pull();
         if (!imageReady(task, policy)) {
-            return new Progress.Waits("pulling image " + container.image());
+            return new Progress.Waits(pull.orElseThrow().message());
         }
         if (!largeFilesReady(task)) {
             return new Progress.Waits("downloading the project's files");
@@ -92,7 +91,15 @@ final class Preparation {
                         tools.contents().layers());
         return switch (placed) {
             case Placed.Missing(var file) -> new Progress.Waits("waiting for the content of " + describe(file));
-            case Placed.Ready(var binds) -> new Progress.Made(create(task, networks, binds, template, modes.get()));
+            case Placed.Ready(var binds) -> {
+                var turn = queue.await(task);
+                if (turn.isEmpty()) {
+                    yield new Progress.Waits(StartQueue.WAITING);
+                }
+                try (var _ = turn.get()) {
+                    yield new Progress.Made(create(task, networks, binds, template, modes.get()));
+                }
+            }
         };
     }
 
@@ -132,18 +139,14 @@ final class Preparation {
 
     private boolean largeFilesReady(TaskAssignment task) throws RuntimeFailure {
         for (var reference : ArchiveConfigs.storedImages(task.spec().container())) {
-            var download = downloads.computeIfAbsent(reference, _ -> {
-                var started = tools.images().pull(reference, Optional.empty());
-                started.whenDone(signal);
-                return started;
-            });
-            if (!download.done()) {
+            // A failed download is not kept, so that the next attempt starts another.
+            var download = Optional.ofNullable(downloads.remove(reference))
+                    .orElseGet(() -> tools.images().pull(task, reference, Optional.empty(), signal));
+            boolean done = download.done();
+            downloads.put(reference, download);
+            if (!done) {
                 return false;
             }
-            // A failed download is not kept, so that the next attempt starts another.
-            downloads.remove(reference);
-            download.check();
-            downloads.put(reference, download);
         }
         return true;
     }
@@ -152,29 +155,29 @@ final class Preparation {
         var service = task.key().service();
         var image = task.spec().container().image();
         if (pull.isPresent()) {
-            if (!pull.get().done()) {
-                return false;
-            }
-            var ended = pull.get();
+            var started = pull.get();
             pull = Optional.empty();
-            ended.check();
-            if (!renewing) {
+            if (started.rateLimited() && image.contains("@") && tools.images().present(image)) {
+                // With a digest, even the policy "always" could only pull what the node already has.
+                tools.images().release(task.key());
+            } else if (!started.done()) {
+                pull = Optional.of(started);
+                return false;
+            } else if (!renewing) {
                 new ScopeCheck(tools, task).mayUse(image);
             }
             pulled = true;
         }
         boolean due = policy == PullPolicy.ALWAYS && !pulled;
         if (!due && tools.images().present(image)) {
-            return pulled || policy != PullPolicy.MISSING || !renews(service, image);
+            return pulled || policy != PullPolicy.MISSING || !renews(task, image);
         }
         if (policy == PullPolicy.NEVER) {
             throw new RuntimeFailure(
                     Kind.REFUSED, "image " + image + " is not on this node, and the pull policy is never");
         }
-        var started = tools.images().pull(image, tools.logins().find(service, image));
-        pull = Optional.of(started);
+        pull = Optional.of(tools.images().pull(task, image, tools.logins().find(service, image), signal));
         renewing = false;
-        started.whenDone(signal);
         return false;
     }
 
@@ -182,11 +185,10 @@ final class Preparation {
      * Returns whether to wait while the registry is checked for a newer version of a local image that has no pinned
      * digest.
      */
-    private boolean renews(ServiceId service, String image) {
+    private boolean renews(TaskAssignment task, String image) {
         pulled = true;
         renewing = true;
-        pull = tools.images().renew(image, tools.logins().find(service, image));
-        pull.ifPresent(started -> started.whenDone(signal));
+        pull = tools.images().renew(task, image, tools.logins().find(task.key().service(), image), signal);
         return pull.isPresent();
     }
 
@@ -196,7 +198,7 @@ final class Preparation {
             List<FileBind> binds,
             TaskTemplate template,
             Map<SharedNamespaces.Kind, String> modes)
-            throws RuntimeFailure, InterruptedException {
+            throws RuntimeFailure {
         var anonymous = new AnonymousMounts(tools, task);
         var order = anonymous.inherit(tools.sockets()
                 .redirect(ContainerDefinitions.of(anonymous.task(), tools.owner(), networks, binds, template)
@@ -205,7 +207,7 @@ final class Preparation {
         if (complaint.isPresent()) {
             throw new RuntimeFailure(Kind.REFUSED, complaint.get());
         }
-        tools.starts().acquire();
+
         try {
             return tools.runtime().create(ProjectVolumes.withSubpaths(tools, order));
         } catch (RuntimeFailure failure) {
@@ -215,8 +217,6 @@ final class Preparation {
             // A prune removed the image or a network just now. The next attempt restores it.
             tools.networks().doubt();
             throw new RuntimeFailure(Kind.BROKEN, failure.text());
-        } finally {
-            tools.starts().release();
         }
     }
 }

@@ -2,6 +2,7 @@ package io.stackctl.node.agent.task;
 
 import io.stackctl.cluster.TaskKey;
 import io.stackctl.node.agent.thread.Threads;
+import io.stackctl.node.docker.ContainerRuntime.OwnContainer;
 import io.stackctl.node.limits.AgentLimits;
 import io.stackctl.node.limits.Limits;
 import io.stackctl.storage.WrittenStorage;
@@ -10,10 +11,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,6 +29,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Prevents a reconnecting node from starting tasks until its stale tasks have stopped. The wait has a timeout, which
  * keeps restarting while the engine is unreachable, because stale containers may still run and cannot be stopped.
+ * After the timeout, a task still waits for stale containers that write the same storage.
  */
 public final class StaleTaskBarrier implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(StaleTaskBarrier.class);
@@ -33,8 +38,10 @@ public final class StaleTaskBarrier implements AutoCloseable {
     private final BooleanSupplier engineAnswers;
     private final TreeSet<TaskKey> ending = new TreeSet<>();
 
-    /** Stale tasks whose container cannot be stopped. Their storage stays reserved after the timeout. */
-    private final Map<TaskKey, TaskAssignment> stuck = new TreeMap<>();
+    /** The storage that each stale task writes, by task ID. It stays reserved after the timeout. */
+    private final Map<String, Set<String>> writtenByTasks = new TreeMap<>();
+
+    private Map<String, Set<String>> writtenByUnknown = Map.of();
 
     private boolean strangers;
     private Duration allowed = Duration.ZERO;
@@ -56,18 +63,25 @@ public final class StaleTaskBarrier implements AutoCloseable {
     /**
      * Starts waiting for the tasks that became stale while the node was disconnected.
      *
-     * @param unwanted the tasks that must stop, with their stop grace periods
+     * @param unwanted the tasks that must stop
      * @param unknown whether containers unknown to the managers may exist; {@link #swept} reports that none are left
      */
-    public synchronized void begin(Map<TaskKey, Duration> unwanted, boolean unknown) {
+    public synchronized void begin(Map<TaskKey, TaskAssignment> unwanted, boolean unknown) {
         if (unwanted.isEmpty() && !unknown) {
             return;
         }
         var least = unknown ? AgentLimits.STRANGER_GRACE : Duration.ZERO;
-        var longest = unwanted.values().stream().reduce(least, (a, b) -> a.compareTo(b) > 0 ? a : b);
+        var longest = unwanted.values().stream()
+                .map(task -> task.spec().container().stopGrace())
+                .reduce(least, (a, b) -> a.compareTo(b) > 0 ? a : b);
         allowed = longest.plus(patience);
         deadline = System.nanoTime() + allowed.toNanos();
         ending.addAll(unwanted.keySet());
+        unwanted.forEach((key, task) -> writtenByTasks.put(
+                key.task().value(),
+                WrittenStorage.of(task.spec(), task.slot()).stream()
+                        .map(WrittenStorage::name)
+                        .collect(Collectors.toSet())));
         strangers |= unknown;
         if (waiting.isEmpty()) {
             waiting = Optional.of(Thread.ofVirtual().name("stale-tasks").start(this::await));
@@ -75,44 +89,53 @@ public final class StaleTaskBarrier implements AutoCloseable {
     }
 
     /** Records that a task has ended. May be called for any task. */
-    public synchronized void ended(TaskKey task) {
-        if (ending.remove(task)) {
-            notifyAll();
-        }
-    }
-
-    /** Records that a task's container cannot be stopped. May be called for any task. */
-    synchronized void stuck(TaskAssignment task) {
-        if (ending.contains(task.key())) {
-            stuck.put(task.key(), task);
-        }
-    }
-
-    /** Records that such a container has exited after all. */
-    void unstuck(TaskKey task) {
+    public void ended(TaskKey task) {
         synchronized (this) {
-            if (stuck.remove(task) == null) {
+            boolean wrote = writtenByTasks.remove(task.task().value()) != null;
+            if (ending.remove(task)) {
+                notifyAll();
+                return;
+            }
+            if (!wrote) {
                 return;
             }
         }
         callback().run();
     }
 
-    /** Returns why this task may not start yet, if there is a reason. */
-    synchronized Optional<String> obstacle(TaskAssignment task) {
-        return stuck.values().stream()
-                .flatMap(stale -> WrittenStorage.of(stale.spec(), stale.slot()).stream()
-                        .filter(storage -> storage.isWrittenBy(task.spec(), task.slot()))
-                        .map(storage -> "waiting for exclusive use of " + storage.description()
-                                + ": the container of task " + stale.key().task() + " cannot be stopped"))
-                .findFirst()
-                .or(this::obstacle);
+    /** Records the containers that are unknown to the managers and not yet removed. */
+    void sweeping(List<OwnContainer> containers) {
+        var written = new TreeMap<String, Set<String>>();
+        containers.stream()
+                .filter(OwnContainer::running)
+                .forEach(container -> written.put(container.task(), container.written()));
+        synchronized (this) {
+            if (written.equals(writtenByUnknown)) {
+                return;
+            }
+            writtenByUnknown = written;
+        }
+        callback().run();
     }
 
     /** Records that no container unknown to the managers is left. */
-    synchronized void swept() {
-        strangers = false;
-        notifyAll();
+    void swept() {
+        sweeping(List.of());
+        synchronized (this) {
+            strangers = false;
+            notifyAll();
+        }
+    }
+
+    /** Returns why this task may not start yet, if there is a reason. */
+    synchronized Optional<String> obstacle(TaskAssignment task) {
+        return obstacle()
+                .or(() -> Stream.concat(writtenByTasks.entrySet().stream(), writtenByUnknown.entrySet().stream())
+                        .flatMap(stale -> WrittenStorage.of(task.spec(), task.slot()).stream()
+                                .filter(storage -> stale.getValue().contains(storage.name()))
+                                .map(storage -> "waiting for exclusive use of " + storage.description()
+                                        + ": the container of task " + stale.getKey() + " has not stopped"))
+                        .findFirst());
     }
 
     /** Returns why tasks may not start yet, if there is a reason. */

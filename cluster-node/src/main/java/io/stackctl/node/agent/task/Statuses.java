@@ -116,6 +116,17 @@ public final class Statuses {
         return ended(before, Phase.SHUTDOWN, at, "shutdown", Optional.empty(), exitCode);
     }
 
+    /** The container cannot be stopped, and no longer stands in the way of another task. */
+    static Status abandoned(Status before, boolean requested, Instant at, String error) {
+        return ended(
+                before,
+                requested ? Phase.SHUTDOWN : Phase.FAILED,
+                at,
+                "abandoned",
+                Optional.of(error),
+                Optional.empty());
+    }
+
     /** The task cannot continue. It is rejected if it had not reached the starting phase, and failed otherwise. */
     static Status failed(Status before, Instant at, String error, Optional<Integer> exitCode) {
         var phase = before.phase().compareTo(Phase.STARTING) < 0 ? Phase.REJECTED : Phase.FAILED;

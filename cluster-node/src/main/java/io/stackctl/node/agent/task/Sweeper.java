@@ -112,6 +112,7 @@ public final class Sweeper implements AutoCloseable {
         var strangers = containers.stream()
                 .filter(container -> !tasks.contains(container.task()))
                 .toList();
+        tools.staleTasks().sweeping(strangers);
         var failure = Optional.<RuntimeFailure>empty();
         try (var executor = Executors.newVirtualThreadPerTaskExecutor()) {
             var ends = new ArrayList<Future<?>>();

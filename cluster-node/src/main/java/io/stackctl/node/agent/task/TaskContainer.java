@@ -18,6 +18,7 @@ public final class TaskContainer {
     private static final Logger LOG = LoggerFactory.getLogger(TaskContainer.class);
 
     private final TaskRunnerContext tools;
+    private final ContainerStop stop;
     private volatile Optional<String> id;
     private volatile boolean terminated;
     private Optional<Duration> pausedSince = Optional.empty();
@@ -25,7 +26,12 @@ public final class TaskContainer {
     /** {@code recordedId} is the container ID in the task's status from before the daemon restarted. */
     TaskContainer(TaskRunnerContext tools, Optional<String> recordedId) {
         this.tools = tools;
+        this.stop = new ContainerStop(tools);
         this.id = recordedId;
+    }
+
+    ContainerStop stopper() {
+        return stop;
     }
 
     public boolean is(String container) {
@@ -84,10 +90,12 @@ public final class TaskContainer {
     /** For a task that must not run. Its replacement may already use its address and volumes, so the grace period is short. */
     void stopIfRunning(Optional<ContainerState> container) throws RuntimeFailure {
         if (container.isPresent() && container.get().condition() == Condition.RUNNING) {
-            LOG.warn(
-                    "stopping container {}: its task is not supposed to run",
-                    container.get().name());
-            tools.runtime().stop(container.get().container(), AgentLimits.MANUAL_START_GRACE);
+            if (!stop.isStuck()) {
+                LOG.warn(
+                        "stopping container {}: its task is not supposed to run",
+                        container.get().name());
+            }
+            stop.run(container.get(), AgentLimits.MANUAL_START_GRACE);
         }
     }
 
@@ -122,7 +130,7 @@ public final class TaskContainer {
 
     /** Stops the container with the task's grace period and returns its exit code. */
     int stop(TaskAssignment task, ContainerState container) throws RuntimeFailure {
-        tools.runtime().stop(container.container(), task.spec().container().stopGrace());
+        stop.run(container, task.spec().container().stopGrace());
         return tools.runtime().inspect(container.container()).orElse(container).exitCode();
     }
 }

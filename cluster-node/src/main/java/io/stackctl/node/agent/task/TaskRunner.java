@@ -38,6 +38,7 @@ public final class TaskRunner implements Runnable {
     private final TaskStatusTracker tracker;
     private final TaskContainer own;
     private final ContainerStart start;
+    private final StartQueue queue;
     private final TaskHooks hooks;
     private final TaskVolumes volumes;
     private boolean adopted;
@@ -78,6 +79,7 @@ public final class TaskRunner implements Runnable {
         this.start = new ContainerStart(tools, outage);
         this.hooks = new TaskHooks(tools, inbox::signal);
         this.tracker = new TaskStatusTracker(tools.clock(), this::report, recorded);
+        this.queue = new StartQueue(tools.starts(), inbox, tracker);
         this.volumes = new TaskVolumes(tools, tracker);
     }
 
@@ -194,7 +196,7 @@ public final class TaskRunner implements Runnable {
         waitsForPicture = true;
         var scope = new ScopeCheck(tools, orders.assignment());
         scope.run();
-        return switch (preparation.step(orders.assignment())) {
+        return switch (preparation.step(orders.assignment(), queue)) {
             case Preparation.Progress.Waits(var message)
             when message.equals(NamespaceOwners.WAIT) -> awaitOwners(orders);
             case Preparation.Progress.Waits(var message) -> {
@@ -295,7 +297,7 @@ public final class TaskRunner implements Runnable {
             return Next.SIGNAL;
         }
         volumes.remember(task);
-        start.run(task, container);
+        start.run(task, container, queue);
         return Next.AGAIN;
     }
 
@@ -407,7 +409,7 @@ public final class TaskRunner implements Runnable {
             tools.traffic().awaitNone(task);
             var preStop = hooks.beforeStop(task, container.get());
             preStop.warning().ifPresent(warning -> tracker.warns(warning, true));
-            tools.runtime().stop(container.get().container(), preStop.grace());
+            own.stopper().run(container.get(), preStop.grace());
             container = tools.runtime().inspect(container.get().container());
         }
         var code =
@@ -438,6 +440,10 @@ public final class TaskRunner implements Runnable {
 
     /** Returns the delay before the next attempt; empty if the failure ended the task. */
     private Optional<Duration> afterFailure(Orders orders, RuntimeFailure failure) {
+        if (failure.kind() == Kind.UNSTOPPABLE) {
+            own.stopper().report(orders, tracker);
+            return Optional.of(pauses.next());
+        }
         boolean ending = orders.gone() || orders.assignment().desired().compareTo(Desired.SHUTDOWN) >= 0;
         boolean mayPass =
                 failure.kind() == Kind.BROKEN && ++failures < tools.retry().tries();
@@ -465,6 +471,7 @@ public final class TaskRunner implements Runnable {
     private void recovered(Phase before) {
         pauses.reset();
         outage.answered();
+        own.stopper().reset();
         if (tracker.phase() != before) {
             failures = 0;
         }
@@ -477,6 +484,9 @@ public final class TaskRunner implements Runnable {
     }
 
     private void report(Status status) {
+        if (status.phase().terminal()) {
+            tools.images().release(key);
+        }
         if (!inbox.orders().gone()) {
             tools.reporter().report(key, status);
         }

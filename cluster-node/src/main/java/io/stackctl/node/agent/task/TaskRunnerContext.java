@@ -8,12 +8,12 @@ import io.stackctl.node.docker.Owner;
 import io.stackctl.node.docker.image.Images;
 import io.stackctl.node.docker.mount.SecretFiles;
 import io.stackctl.node.limits.AgentLimits;
+import io.stackctl.node.limits.FairLimit;
 import io.stackctl.node.limits.Limits;
 import io.stackctl.node.volume.UsedVolumes;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.concurrent.Semaphore;
 import java.util.function.Predicate;
 
 /**
@@ -38,7 +38,7 @@ public record TaskRunnerContext(
         Processes processes,
         InstantSource clock,
         Retry retry,
-        Semaphore starts,
+        FairLimit starts,
         Predicate<Path> onDisk,
         TaskSockets sockets,
         UsedVolumes volumes,

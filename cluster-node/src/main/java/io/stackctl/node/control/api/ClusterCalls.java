@@ -150,7 +150,9 @@ final class ClusterCalls {
                 message.hasDataPathPort() ? Optional.of(message.getDataPathPort()) : Optional.empty(),
                 range(message.getDataPathRange()),
                 message.hasWireguardPort() ? Optional.of(message.getWireguardPort()) : Optional.empty(),
-                message.hasVolumeFailover() ? Optional.of(message.getVolumeFailover()) : Optional.empty())));
+                message.hasVolumeFailover() ? Optional.of(message.getVolumeFailover()) : Optional.empty(),
+                message.hasLogRotation() ? Optional.of(message.getLogRotation()) : Optional.empty(),
+                message.hasImageCleanup() ? Optional.of(message.getImageCleanup()) : Optional.empty())));
         var reply = UpdateClusterReply.newBuilder().setRevision(revision.value());
         if (tellsKey) {
             UnlockKeys.of(publisher.state()).map(UnlockKey::text).ifPresent(reply::setUnlockKey);

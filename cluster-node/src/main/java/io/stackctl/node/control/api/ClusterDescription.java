@@ -41,6 +41,9 @@ public final class ClusterDescription {
         if (settings.locatesVolumes()) {
             message.setVolumeFailover(!settings.waitsForVolumes());
         }
+        if (settings.storesDiskLimits()) {
+            message.setLogRotation(settings.rotatesLogs()).setImageCleanup(settings.cleansImages());
+        }
         add(message, state, trust);
         return message.build();
     }

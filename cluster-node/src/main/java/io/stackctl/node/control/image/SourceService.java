@@ -23,6 +23,7 @@ import io.stackctl.wire.proto.ReadImageBlobRequest;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Serves stored images to the agents whose tasks use them. */
@@ -72,6 +73,15 @@ final class SourceService extends ImageSourceGrpc.ImageSourceImplBase {
                             .toList())
                     .build();
         });
+    }
+
+    @Override
+    public void listUsedImages(ImageNamesMessage request, StreamObserver<ImageNamesMessage> observer) {
+        Replies.answer(
+                observer,
+                () -> ImageNamesMessage.newBuilder()
+                        .addAllNames(RetainedImages.in(fresh.await(), Set.copyOf(request.getNamesList())))
+                        .build());
     }
 
     /** A new leader may not have every blob yet. */

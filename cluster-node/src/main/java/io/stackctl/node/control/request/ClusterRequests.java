@@ -54,7 +54,9 @@ public final class ClusterRequests {
             Optional<Integer> dataPathPort,
             Optional<Subnet> dataPathRange,
             Optional<Integer> wireguardPort,
-            Optional<Boolean> volumeFailover)
+            Optional<Boolean> volumeFailover,
+            Optional<Boolean> logRotation,
+            Optional<Boolean> imageCleanup)
             implements Request<Revision> {
         @Override
         public String reason() {
@@ -74,7 +76,11 @@ public final class ClusterRequests {
                             wireguardPort.orElse(state.settings().chosenWireguardPort())))
                     .or(() -> volumeFailover
                             .filter(failover -> !failover && !state.settings().locatesVolumes())
-                            .map(_ -> "volume failover cannot be turned off until all managers are upgraded"));
+                            .map(_ -> "volume failover cannot be turned off until all managers are upgraded"))
+                    .or(() -> Optional.of(
+                                    "log rotation and image cleanup cannot be turned on until all managers are upgraded")
+                            .filter(_ -> (logRotation.orElse(false) || imageCleanup.orElse(false))
+                                    && !state.settings().storesDiskLimits()));
             if (trouble.isPresent()) {
                 return new Planned.Refused<>(Refusal.of(Refusal.Kind.INVALID, trouble.get()));
             }
@@ -93,6 +99,8 @@ public final class ClusterRequests {
                     .map(failover -> !failover)
                     .map(settings::waitingForVolumes)
                     .orElse(settings);
+            settings = logRotation.map(settings::rotatingLogs).orElse(settings);
+            settings = imageCleanup.map(settings::cleaningImages).orElse(settings);
             if (!settings.equals(state.settings())) {
                 changes.add(new Change.PutSettings(settings));
             }

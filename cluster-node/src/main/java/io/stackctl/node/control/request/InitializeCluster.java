@@ -112,7 +112,9 @@ public record InitializeCluster(
                         Optional.of(contentKey))
                 .withDataPathPort(dataPathPort)
                 .withDataPathRange(dataPathRange)
-                .withWireguardPort(wireguardPort);
+                .withWireguardPort(wireguardPort)
+                .rotatingLogs(true)
+                .cleaningImages(true);
         var description = new Node.Description(
                 hostname, new Platform("", ""), 0, 0, Immutable.emptyMap(), LogFormat.HIGHEST, Optional.empty());
         var first = new Node(

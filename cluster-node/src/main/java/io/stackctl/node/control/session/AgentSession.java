@@ -15,6 +15,7 @@ import io.stackctl.node.limits.Limits;
 import io.stackctl.node.limits.PollIntervals;
 import io.stackctl.view.NodePicture;
 import io.stackctl.view.Pictures;
+import io.stackctl.wire.FieldFormats;
 import io.stackctl.wire.Nanos;
 import io.stackctl.wire.proto.Assignments;
 import io.stackctl.wire.proto.Heartbeat;
@@ -340,7 +341,9 @@ public final class AgentSession {
             return true;
         }
         pace.tell(heartbeat);
-        return send(ManagerMessage.newBuilder().setStanding(news.get()).build());
+        return send(ManagerMessage.newBuilder()
+                .setStanding(FieldFormats.without(news.get(), formats))
+                .build());
     }
 
     /** Sends one chunk at a time, so that an urgent message never waits behind more than one chunk. */

@@ -38,6 +38,8 @@ final class MembershipFeed {
                 .setAddress(node.status().address())
                 .setHeartbeatMillis(heartbeat.toMillis())
                 .setFormats(state.settings().format())
+                .setRotatesLogs(state.settings().rotatesLogs())
+                .setCleansImages(state.settings().cleansImages())
                 .addAllManagers(managers);
         state.trust().ifPresent(trust -> now.setRoot(trust.believed()).setIssuer(trust.issuingRoot()));
         var standing = Optional.of(now.build());

@@ -36,6 +36,7 @@ import io.stackctl.node.docker.image.DockerImages;
 import io.stackctl.node.docker.image.ImageName;
 import io.stackctl.node.docker.image.RegistryAccess;
 import io.stackctl.node.docker.logs.ContainerLogs;
+import io.stackctl.node.docker.logs.LogRotation;
 import io.stackctl.node.docker.network.EngineNetworks;
 import io.stackctl.node.docker.network.EngineResolver;
 import io.stackctl.node.docker.network.HiddenNetworks;
@@ -57,6 +58,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -76,6 +78,7 @@ public final class DockerRuntime implements ContainerRuntime {
 
     private final SharedVolumes sharedVolumes;
     private final Owner owner;
+    private final LogRotation rotation = new LogRotation(Path.of("/proc"));
     private final EngineNetworks networks;
     private final LegacyMacInterfaces interfaces;
     private final EngineResolver resolver = new EngineResolver(Path.of("/"));
@@ -254,7 +257,7 @@ public final class DockerRuntime implements ContainerRuntime {
                 .since(ContainerRequest.needs(order));
         var engine = new EngineTraits(http.speak(call), EngineReader.confinedBy(http.info(), "selinux"));
         try {
-            var made = http.call(call.sending(ContainerRequest.of(order, engine)));
+            var made = http.call(call.sending(rotation.apply(ContainerRequest.of(order, engine), http.info())));
             var id = made.path("Id").asString("");
             connect(id, order, connected(order, engine));
             var warnings = new ArrayList<String>();
@@ -296,6 +299,11 @@ public final class DockerRuntime implements ContainerRuntime {
                 }
             }
         }
+    }
+
+    @Override
+    public void rotateLogs(boolean rotate) {
+        rotation.enable(rotate);
     }
 
     @Override
@@ -354,7 +362,15 @@ public final class DockerRuntime implements ContainerRuntime {
                     container.path("Id").asString(""),
                     container.path("Names").path(0).asString("").replaceFirst("^/", ""),
                     container.path("Labels").path(Labels.TASK).asString(""),
-                    container.path("State").asString("").equals("running")));
+                    container.path("State").asString("").equals("running"),
+                    container
+                            .path("Mounts")
+                            .valueStream()
+                            .filter(mount -> mount.path("RW").asBoolean(true))
+                            .map(mount -> mount.path(
+                                            mount.path("Type").asString("").equals("volume") ? "Name" : "Source")
+                                    .asString(""))
+                            .collect(Collectors.toSet())));
         }
         return found;
     }

@@ -51,6 +51,14 @@ public final class DockerImages implements EngineImages {
     }
 
     @Override
+    public List<String> ids() throws RuntimeFailure {
+        return http.call(EngineCall.get("images", "json"))
+                .valueStream()
+                .map(image -> image.path("Id").asString(""))
+                .toList();
+    }
+
+    @Override
     public List<String> layers(String name) throws RuntimeFailure {
         var layers = new ArrayList<String>();
         http.find(EngineCall.get("images", name, "json"))

@@ -1,31 +1,36 @@
 package io.stackctl.node.docker.image;
 
+import io.stackctl.cluster.TaskKey;
 import io.stackctl.node.docker.ContainerRuntime;
-import io.stackctl.node.docker.EngineLimits;
 import io.stackctl.node.docker.RegistryLimits;
 import io.stackctl.node.docker.RegistryLogin;
 import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.node.limits.FairLimit;
+import io.stackctl.spec.Restart;
 import io.stackctl.spec.StoredReference;
 import io.stackctl.spec.archive.ArchiveConfigs;
+import io.stackctl.view.TaskAssignment;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Pulls missing images. Tasks that need the same image share one pull, which continues if the first task is stopped,
- * because its replacement will need the image too.
+ * Pulls missing images. Tasks that need the same image share one pull, which is cancelled shortly after the last of
+ * them has ended.
  */
 public final class Images {
     private final ContainerRuntime runtime;
-    private final Semaphore pulls = new Semaphore(EngineLimits.PULLS_IN_FLIGHT, true);
+    private final PullLimits limits;
+    private final PullRunner runner;
+    private final PulledImages pulled = new PulledImages();
     private final ImageUsers users = new ImageUsers();
     private final AtomicLong names = new AtomicLong();
     /** Guarded by itself. */
-    private final Map<Wanted, Pull> running = new HashMap<>();
+    private final Map<Wanted, SharedPull> running = new HashMap<>();
     /** When the registry was last checked for each local image. Guarded by {@link #running}. */
     private final Map<String, Long> renewed = new LinkedHashMap<>() {
         private static final long serialVersionUID = 1;
@@ -43,7 +48,13 @@ public final class Images {
     private volatile Loader fileLoader = loader;
 
     public Images(ContainerRuntime runtime) {
+        this(runtime, PullLimits.USUAL);
+    }
+
+    public Images(ContainerRuntime runtime, PullLimits limits) {
         this.runtime = runtime;
+        this.limits = limits;
+        this.runner = new PullRunner(runtime, limits, pulled);
     }
 
     /** Loads an image that the managers store. */
@@ -68,26 +79,57 @@ public final class Images {
      */
     private record Wanted(String reference, Optional<RegistryLogin> login, boolean there) {}
 
-    /** One pull, shared by all tasks that need the image. */
+    /** One task's view of a pull. */
     public static final class Pull {
-        private final CompletableFuture<Optional<RuntimeFailure>> end = new CompletableFuture<>();
+        private final SharedPull shared;
+        private final String reference;
+        private final Duration patience;
+        private final long joined = System.nanoTime();
 
-        /** Runs the callback on any thread when the pull ends, or immediately if it has ended. */
-        public void whenDone(Runnable callback) {
-            var _ = end.thenRun(callback);
+        private Pull(SharedPull shared, String reference, Duration patience) {
+            this.shared = shared;
+            this.reference = reference;
+            this.patience = patience;
         }
 
-        public boolean done() {
-            return end.isDone();
-        }
-
-        /** Throws the pull's error if it has failed. */
-        public void check() throws RuntimeFailure {
-            var failure = end.getNow(Optional.empty());
-            if (failure.isPresent()) {
-                throw failure.get();
+        /**
+         * Returns whether the pull has succeeded.
+         *
+         * @throws RuntimeFailure if it has failed, or a rate limit has held this task for too long
+         */
+        public boolean done() throws RuntimeFailure {
+            if (shared.done()) {
+                var failure = shared.failure();
+                if (failure.isPresent()) {
+                    throw failure.get();
+                }
+                return true;
             }
+            if (System.nanoTime() - joined >= patience.toNanos()
+                    && shared.limitedFor()
+                            .filter(held -> held.compareTo(patience) >= 0)
+                            .isPresent()) {
+                throw new RuntimeFailure(
+                        RuntimeFailure.Kind.REFUSED,
+                        "cannot pull image " + reference + ": " + shared.detail() + "; deploy with --with-registry-auth"
+                                + " for a higher limit, or store the image in the cluster with stackctl image push");
+            }
+            return false;
         }
+
+        public boolean rateLimited() {
+            return shared.limitedFor().isPresent();
+        }
+
+        /** The status message of a task that waits for the pull. */
+        public String message() {
+            var detail = shared.detail();
+            return "pulling image " + reference + (detail.isEmpty() ? "" : ": " + detail);
+        }
+    }
+
+    public PulledImages pulled() {
+        return pulled;
     }
 
     public ImageUsers users() {
@@ -109,9 +151,12 @@ public final class Images {
         return runtime.hasImage(reference);
     }
 
-    /** Starts pulling the image, or joins the pull in progress. */
-    public Pull pull(String reference, Optional<RegistryLogin> login) {
-        return begin(new Wanted(reference, login, false));
+    /**
+     * Starts pulling the image, or joins the pull in progress. {@code onChange} is called on any thread when the pull has
+     * a new message or has ended, until the task is released.
+     */
+    public Pull pull(TaskAssignment task, String reference, Optional<RegistryLogin> login, Runnable onChange) {
+        return begin(new Wanted(reference, login, false), task, onChange);
     }
 
     /**
@@ -119,7 +164,8 @@ public final class Images {
      * image is the fallback. Returns empty if the registry was checked recently, so that tasks started in sequence
      * share one check.
      */
-    public Optional<Pull> renew(String reference, Optional<RegistryLogin> login) {
+    public Optional<Pull> renew(
+            TaskAssignment task, String reference, Optional<RegistryLogin> login, Runnable onChange) {
         if (ImageName.isId(reference) || reference.contains("@")) {
             return Optional.empty();
         }
@@ -128,63 +174,75 @@ public final class Images {
             if (last != null && System.nanoTime() - last < RegistryLimits.FRESH.toNanos()) {
                 return Optional.empty();
             }
-            return Optional.of(begin(new Wanted(reference, login, true)));
+            return Optional.of(begin(new Wanted(reference, login, true), task, onChange));
         }
     }
 
-    private Pull begin(Wanted wanted) {
+    /** The task no longer needs any image. */
+    public void release(TaskKey task) {
+        running().forEach(pull -> pull.leave(task));
+    }
+
+    public void cancelAll() {
+        running().forEach(SharedPull::cancel);
+    }
+
+    private List<SharedPull> running() {
         synchronized (running) {
-            var under = running.get(wanted);
-            if (under != null) {
-                return under;
-            }
-            var pull = new Pull();
-            running.put(wanted, pull);
-            Thread.ofVirtual().name("pull-" + wanted.reference()).start(() -> fetch(wanted, pull));
-            return pull;
+            return List.copyOf(running.values());
         }
     }
 
-    private void fetch(Wanted wanted, Pull pull) {
-        var failure = Optional.<RuntimeFailure>empty();
+    private Pull begin(Wanted wanted, TaskAssignment task, Runnable onChange) {
+        synchronized (running) {
+            var pull = running.get(wanted);
+            if (pull == null || !pull.join(task.key(), onChange)) {
+                var started = new SharedPull();
+                var _ = started.join(task.key(), onChange);
+                running.put(wanted, started);
+                var stack = FairLimit.stackOf(task.spec());
+                Thread.ofVirtual().name("pull-" + wanted.reference()).start(() -> fetch(wanted, stack, started));
+                pull = started;
+            }
+            return new Pull(pull, wanted.reference(), patience(task));
+        }
+    }
+
+    /** A rejection uses up a restart attempt, which a rate limit must not do to a service that has few. */
+    private Duration patience(TaskAssignment task) {
+        var restart = task.spec().restart();
+        boolean replaced = restart.condition() != Restart.Condition.NONE && restart.maxAttempts() == 0;
+        return replaced ? limits.patience() : limits.lastPatience();
+    }
+
+    private void fetch(Wanted wanted, String stack, SharedPull pull) {
+        var failure = Optional.of(new RuntimeFailure(RuntimeFailure.Kind.BROKEN, "the image pull was interrupted"));
         try {
-            if (wanted.there() && !hasNewer(wanted)) {
-                return;
+            var stored = StoredReference.parse(wanted.reference());
+            if (stored.isPresent()) {
+                runner.load(
+                        pull, stack, stored.get(), ArchiveConfigs.holdsFiles(wanted.reference()) ? fileLoader : loader);
+            } else if (wanted.there()) {
+                runner.renew(pull, stack, wanted.reference(), wanted.login());
+            } else {
+                runner.pull(pull, stack, wanted.reference(), wanted.login());
             }
-            pulls.acquire();
-            try {
-                var stored = StoredReference.parse(wanted.reference());
-                if (stored.isPresent()) {
-                    (ArchiveConfigs.holdsFiles(wanted.reference()) ? fileLoader : loader).load(stored.get());
-                } else {
-                    runtime.pull(wanted.reference(), wanted.login());
-                }
-            } finally {
-                pulls.release();
-            }
+            failure = Optional.empty();
         } catch (RuntimeFailure wrong) {
             failure = wanted.there()
                     ? Optional.empty()
                     : Optional.of(new RuntimeFailure(wrong.kind(), told(wanted, wrong)));
         } catch (InterruptedException _) {
-            failure = Optional.of(new RuntimeFailure(RuntimeFailure.Kind.BROKEN, "the image pull was interrupted"));
+            // The daemon is stopping.
         } finally {
             synchronized (running) {
-                running.remove(wanted);
+                running.remove(wanted, pull);
                 if (wanted.there()) {
                     renewed.put(wanted.reference(), System.nanoTime());
                 }
             }
-            pull.end.complete(failure);
+            pull.end(failure);
         }
-    }
-
-    private boolean hasNewer(Wanted wanted) throws RuntimeFailure {
-        var there = runtime.lookUp(wanted.reference(), wanted.login());
-        var here = runtime.image(wanted.reference());
-        return there.isPresent()
-                && here.filter(image -> image.digests().contains(there.get().digest()))
-                        .isEmpty();
     }
 
     private static String told(Wanted wanted, RuntimeFailure wrong) {

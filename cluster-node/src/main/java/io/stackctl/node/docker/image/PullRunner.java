@@ -7,6 +7,7 @@ import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.docker.RuntimeFailure.Kind;
 import io.stackctl.node.limits.FairLimit;
 import io.stackctl.spec.StoredReference;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -119,12 +120,15 @@ final class PullRunner {
         var progress = new PullProgress(System::nanoTime);
         Callable<Boolean> transfer = () -> {
             var before = runtime.image(image);
+            var existing = existingImages();
             runtime.pull(image, login, event -> {
                 if (progress.add(event)) {
                     anyProgress = System.nanoTime();
                 }
             });
-            runtime.image(image).ifPresent(after -> pulled.add(image, before, after));
+            runtime.image(image)
+                    .ifPresent(after ->
+                            existing.ifPresent(ids -> pulled.add(image, before, after, ids.contains(after.id()))));
             return true;
         };
         watch(pull, transfer, reportDue -> {
@@ -136,6 +140,16 @@ final class PullRunner {
                 pull.report(progress.describe(limits.report()));
             }
         });
+    }
+
+    /** Empty if the engine cannot list them. The pull continues, but its image is then never removed. */
+    private Optional<List<String>> existingImages() {
+        try {
+            var engine = runtime.images();
+            return engine.isPresent() ? Optional.of(engine.get().ids()) : Optional.empty();
+        } catch (RuntimeFailure _) {
+            return Optional.empty();
+        }
     }
 
     private FairLimit.Permit turn(FairLimit limit, SharedPull pull, String stack)

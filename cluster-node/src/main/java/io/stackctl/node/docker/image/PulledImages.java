@@ -40,8 +40,16 @@ public final class PulledImages {
         }
     }
 
-    /** Records a pull. A name that an operator or another program put on the node stays theirs, even when it is updated. */
-    public synchronized void add(String reference, Optional<LocalImage> before, LocalImage after) {
+    /**
+     * Records a pull. A name that an operator or another program put on the node stays theirs, even when it is updated,
+     * and so does their image when a pull only adds a name to it.
+     *
+     * @param existed whether the node had the image before the pull, under any name
+     */
+    public synchronized void add(String reference, Optional<LocalImage> before, LocalImage after, boolean existed) {
+        if (existed && entries.stream().noneMatch(entry -> entry.id().equals(after.id()))) {
+            return;
+        }
         if (before.isPresent() && !entries.contains(new Entry(before.get().id(), reference))) {
             return;
         }

@@ -20,11 +20,11 @@ import tools.jackson.databind.node.MissingNode;
  * @param folder its directory in {@code /proc}
  * @param file its parsed daemon.json
  */
-record EngineProcess(Path folder, List<String> arguments, JsonNode file) {
+public record EngineProcess(Path folder, List<String> arguments, JsonNode file) {
     /**
      * Finds the process by its data root, because containers may also run engines and the socket may belong to systemd.
      */
-    static Optional<EngineProcess> find(Path processes, String dataRoot) {
+    public static Optional<EngineProcess> find(Path processes, String dataRoot) {
         try (var all = Files.list(processes)) {
             return all.filter(EngineProcess::isEngine)
                     .flatMap(folder -> read(folder).stream())
@@ -81,7 +81,7 @@ record EngineProcess(Path folder, List<String> arguments, JsonNode file) {
         }
     }
 
-    boolean runs() {
+    public boolean runs() {
         return isEngine(folder);
     }
 
@@ -102,6 +102,11 @@ record EngineProcess(Path folder, List<String> arguments, JsonNode file) {
         return given.isEmpty()
                 ? written.filter(JsonNode::isString).map(JsonNode::asString).toList()
                 : given;
+    }
+
+    /** Whether a flag or the file gives the setting any value. */
+    public boolean sets(String flag, String key) {
+        return !setting(flag, key).isEmpty() || !file.path(key).isEmpty();
     }
 
     private static List<String> flag(List<String> arguments, String name) {

@@ -20,6 +20,43 @@ class ClusterRequestsTest {
         return ClusterState.EMPTY.with(new Change.PutSettings(settings));
     }
 
+    @Test
+    void anUpgradedClusterOptsInToEachDiskLimitOnceAllManagersCanStoreIt() {
+        var upgraded = ClusterState.EMPTY.settings().withFormat(8);
+        var on = Optional.of(true);
+
+        assertThat(diskLimits(upgraded, on, Optional.empty())).isEqualTo("true false");
+        assertThat(diskLimits(upgraded, Optional.empty(), on)).isEqualTo("false true");
+        assertThat(diskLimits(upgraded.rotatingLogs(true).cleaningImages(true), Optional.of(false), Optional.empty()))
+                .isEqualTo("false true");
+        assertThat(diskLimits(upgraded.withFormat(7), on, Optional.empty()))
+                .contains("until all managers are upgraded");
+    }
+
+    private static String diskLimits(ClusterSettings before, Optional<Boolean> logs, Optional<Boolean> images) {
+        var request = new ClusterRequests.Update(
+                new RequestId("r"),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                UnlockKey.create(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                logs,
+                images);
+        return switch (request.plan(with(before), new Request.Context(Instant.EPOCH, () -> "id"))) {
+            case Request.Planned.Refused<?>(var why) -> why.sentence();
+            case Request.Planned.Accepted<?> accepted -> {
+                var after = with(before).with(accepted.changes()).settings();
+                yield after.rotatesLogs() + " " + after.cleansImages();
+            }
+        };
+    }
+
     /** Returns the resulting ports, or the reason for the rejection. An argument of 0 leaves that port unchanged. */
     private static String ports(ClusterSettings before, int dataPath, int wireguard) {
         var request = new ClusterRequests.Update(
@@ -33,6 +70,8 @@ class ClusterRequestsTest {
                 Optional.of(dataPath).filter(port -> port > 0),
                 Optional.empty(),
                 Optional.of(wireguard).filter(port -> port > 0),
+                Optional.empty(),
+                Optional.empty(),
                 Optional.empty());
         return switch (request.plan(with(before), new Request.Context(Instant.EPOCH, () -> "id"))) {
             case Request.Planned.Refused<?>(var why) -> why.sentence();

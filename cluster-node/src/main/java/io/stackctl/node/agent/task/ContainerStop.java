@@ -1,0 +1,105 @@
+package io.stackctl.node.agent.task;
+
+import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Task;
+import io.stackctl.node.agent.task.Inbox.Orders;
+import io.stackctl.node.docker.ContainerState;
+import io.stackctl.node.docker.ContainerState.Condition;
+import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.node.docker.RuntimeFailure.Kind;
+import io.stackctl.node.limits.AgentLimits;
+import java.time.Duration;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Stops a task's container, and decides what becomes of the task if that fails. Used by one runner thread. */
+final class ContainerStop {
+    private static final Logger LOG = LoggerFactory.getLogger(ContainerStop.class);
+
+    private final TaskRunnerContext tools;
+    private Optional<Stuck> stuck = Optional.empty();
+
+    /** {@code graceEnd} is on the boot clock. {@code cause} is the first error, so that retries change no status. */
+    private record Stuck(ContainerState container, Duration graceEnd, String cause) {}
+
+    ContainerStop(TaskRunnerContext tools) {
+        this.tools = tools;
+    }
+
+    /** Fails with {@link Kind#UNSTOPPABLE} if the engine responds and the container still runs. */
+    void run(ContainerState container, Duration grace) throws RuntimeFailure {
+        var now = tools.leases().now();
+        var graceEnd = stuck.map(Stuck::graceEnd).orElse(now.plus(grace));
+        try {
+            tools.runtime()
+                    .stop(container.container(), graceEnd.compareTo(now) > 0 ? graceEnd.minus(now) : Duration.ZERO);
+        } catch (RuntimeFailure failure) {
+            if (failure.unreachable() && !failure.late()) {
+                throw failure;
+            }
+            var running = tools.runtime()
+                    .inspect(container.container())
+                    .filter(state -> state.condition() == Condition.RUNNING);
+            if (running.isPresent()) {
+                var cause = stuck.map(Stuck::cause).orElse(failure.late() ? "it survives SIGKILL" : failure.text());
+                stuck = Optional.of(new Stuck(running.get(), graceEnd, cause));
+                throw new RuntimeFailure(Kind.UNSTOPPABLE, cause);
+            }
+        }
+    }
+
+    boolean isStuck() {
+        return stuck.isPresent();
+    }
+
+    /** The container has stopped, or no longer has to. */
+    void reset() {
+        stuck = Optional.empty();
+    }
+
+    /** Reports the failure of {@link #run}, and ends the task once that is due and safe. The runner keeps trying to stop it. */
+    void report(Orders orders, TaskStatusTracker tracker) {
+        var task = orders.assignment();
+        var state = stuck.orElseThrow();
+        var hold = TaskAbandonment.obstacle(
+                task.spec(), task.slot(), state.container().anonymousVolumes().keySet());
+        boolean overdue = tools.leases().now().minus(state.graceEnd()).compareTo(AgentLimits.STOP_PATIENCE) >= 0;
+        if (!tracker.phase().terminal() && hold.isEmpty() && overdue) {
+            hold = isolate(state.container());
+            if (hold.isEmpty()) {
+                LOG.warn(
+                        "abandoning container {}, which cannot be stopped: {}",
+                        state.container().name(),
+                        state.cause());
+                var error = Task.STOP_FAILURE + "it was disconnected and left on its node: " + state.cause();
+                tracker.is(Statuses.abandoned(
+                        tracker.status(), orders.ends(), tools.clock().instant(), error));
+            }
+        }
+        if (tracker.phase().terminal()) {
+            tools.staleTasks().ended(task.key());
+            return;
+        }
+
+        tracker.hindered(Task.STOP_FAILURE + hold.map(why -> why + ": ").orElse("") + state.cause());
+        if (tracker.phase() == Phase.RUNNING && !tracker.status().halted()) {
+            tracker.is(tracker.status().halt()); // Takes an unhealthy task out of the load balancers.
+        }
+    }
+
+    /** Frees the container's addresses and ports, which the managers reuse once the task has ended. Returns what failed. */
+    private Optional<String> isolate(ContainerState container) {
+        for (var network : container.networks()) {
+            try {
+                if (!network.equals("host") && !network.equals("none")) {
+                    tools.runtime().disconnect(container.container(), network);
+                }
+            } catch (RuntimeFailure failure) {
+                LOG.warn("cannot disconnect container {}: {}", container.name(), failure.text());
+                return Optional.of("it cannot be disconnected from its networks either");
+            }
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,51 @@
+package io.stackctl.node.agent.task;
+
+import io.stackctl.cluster.Slot;
+import io.stackctl.spec.MountSpec;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.archive.ArchiveConfigs;
+import io.stackctl.storage.WrittenStorage;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/*
+ * A process that waits for a dead NFS server or a failing disk survives SIGKILL, and completes its write when the
+ * storage returns. Managers start a successor once a task has ended, so a task that may still write never ends.
+ */
+
+/** Decides whether a task may end although its container cannot be stopped. */
+public final class TaskAbandonment {
+    /** Paths that hold no data, although services commonly bind them without {@code :ro}. */
+    private static final Pattern NO_DATA =
+            Pattern.compile("/(proc|sys)(/.*)?|/(var/)?run/.*\\.sock|/etc/(localtime|timezone)");
+
+    private TaskAbandonment() {}
+
+    /**
+     * Returns why no other task may take this one's place while its container runs.
+     *
+     * @param anonymousVolumes the paths of the container's anonymous volumes, which include those of its image
+     */
+    public static Optional<String> obstacle(ServiceSpec service, Slot slot, Set<String> anonymousVolumes) {
+        var spec = service.container();
+        var written = Stream.of(
+                WrittenStorage.of(service, slot).stream().map(WrittenStorage::description),
+                spec.mounts().stream()
+                        .flatMap(mount -> mount instanceof MountSpec.Bind bind && !bind.readOnly()
+                                ? Stream.of(bind.source())
+                                : Stream.<String>empty())
+                        .filter(NO_DATA.asMatchPredicate().negate()),
+                anonymousVolumes.stream().map(path -> "the volume at " + path),
+                spec.access().devices().stream()
+                        .filter(device -> device.permissions().contains("w"))
+                        .map(device -> "device " + device.source()),
+                spec.configs().stream().filter(ArchiveConfigs::isWritable).map(_ -> "its copy of the project's files"));
+        return written.flatMap(names -> names)
+                .findFirst()
+                .map(storage -> "it may still write to " + storage)
+                .or(() -> service.pace().lease().map(_ -> "its lease forbids a second instance"))
+                .map(why -> why + ", so the task ends only when the container exits or the node restarts");
+    }
+}
