@@ -168,6 +168,21 @@ final class StackControlTest {
     }
 
     @Test
+    void aDryRunOfARemovalRemovesNothing() {
+        settled("app:1");
+
+        var reply = world.control()
+                .removeStacks(RemoveStacksRequest.newBuilder()
+                        .setRequestId(UUID.randomUUID().toString())
+                        .addNames("demo")
+                        .setDryRun(true)
+                        .build());
+
+        assertThat(reply.getRemovedList()).isNotEmpty();
+        assertThat(phase(world.state())).isEqualTo(StackPhase.SETTLED);
+    }
+
+    @Test
     void aDeployBuildsBesideTheStackOfItsNameThatIsOnTheWayOut() throws Exception {
         settled("app:1");
         world.cling(true);

@@ -187,6 +187,16 @@ public final class ClusterClient implements AutoCloseable {
                 .rollbackStack(request.setLockToken(lock.token()).build())));
     }
 
+    /** Throws if the removal would be refused. Every manager must read log format 8; an earlier one would remove the stacks. */
+    public void checkRemoval(List<String> names, StackLock lock) throws ClusterException, InterruptedException {
+        var request = RemoveStacksRequest.newBuilder()
+                .setRequestId(newRequestId())
+                .addAllNames(names)
+                .setDryRun(true);
+        Calls.retried(() -> control(Limits.CALL)
+                .removeStacks(request.setLockToken(lock.token()).build()));
+    }
+
     public Responses.Removed removeStacks(List<String> names, StackLock lock)
             throws ClusterException, InterruptedException {
         var request =

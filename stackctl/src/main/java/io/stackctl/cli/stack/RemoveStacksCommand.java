@@ -130,7 +130,7 @@ public final class RemoveStacksCommand implements Callable<Integer>, ProjectComm
         return new RemovalWait(context, client, wait).run(gone, removed.revision());
     }
 
-    /** Holds the lock only for the request, because a new deploy can run while the old stack is being removed. */
+    /** Holds the lock only until the removal is accepted, because a new deploy can run while the old stack is being removed. */
     private Removed remove(ClusterClient client) throws Exception {
         var printer = wait.printer(context, stacks.getFirst());
         try (var lock = locking.take(
@@ -139,6 +139,9 @@ public final class RemoveStacksCommand implements Callable<Integer>, ProjectComm
                 stacks,
                 "rm",
                 text -> printer.remark(text, context.clock().instant()))) {
+            if (!wait.detach) {
+                new OrderedStop(context, client, wait).run(stacks, lock);
+            }
             return client.removeStacks(stacks, lock);
         } finally {
             printer.end();

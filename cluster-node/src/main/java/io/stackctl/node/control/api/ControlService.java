@@ -187,7 +187,8 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
     @Override
     public void removeStacks(RemoveStacksRequest message, StreamObserver<RemoveStacksReply> observer) {
         Replies.answer(observer, () -> {
-            var request = new StackRequests.Remove(new RequestId(message.getRequestId()), message.getNamesList());
+            var request = new StackRequests.Remove(
+                    new RequestId(message.getRequestId()), message.getNamesList(), message.getDryRun());
             try (var _ = write(message.getRequestId(), message.getNamesList(), message.getLockToken(), "", "rm")) {
                 return RemovalMessages.reply(Replies.await(loop.ask(request)));
             }

@@ -134,7 +134,11 @@ public final class StackRequests {
      * Removes stacks. An unknown stack is reported and does not block the others; a refused removal fails the whole
      * request.
      */
-    public record Remove(RequestId id, List<String> names) implements Request<Removed> {
+    public record Remove(RequestId id, List<String> names, boolean dryRun) implements Request<Removed> {
+        public Remove(RequestId id, List<String> names) {
+            this(id, names, false);
+        }
+
         @Override
         public String reason() {
             return "remove " + String.join(", ", names);
@@ -158,7 +162,7 @@ public final class StackRequests {
                     }
                 }
             }
-            return new Planned.Accepted<>(changes, revision -> new Removed(revision, removals));
+            return new Planned.Accepted<>(dryRun ? List.of() : changes, revision -> new Removed(revision, removals));
         }
 
         @Override

@@ -1,0 +1,18 @@
+package io.stackctl.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+
+class DeliberateDifferenceTest {
+    @Test
+    void theManualListsEveryDifferenceThatTheComparisonAccepts() throws IOException {
+        var manual = Files.readString(Path.of("..", "docs", "projects.md"));
+
+        assertThat(DeliberateDifference.ALL)
+                .allSatisfy(difference -> assertThat(manual).contains("\n| " + difference.topic() + " |"));
+    }
+}
