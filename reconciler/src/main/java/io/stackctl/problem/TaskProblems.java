@@ -10,6 +10,7 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
 import io.stackctl.release.Release;
+import io.stackctl.spec.Restart;
 import io.stackctl.spec.RunOnce;
 import java.time.Duration;
 import java.time.Instant;
@@ -88,6 +89,13 @@ record TaskProblems(ClusterState state, Instant now, Service service, List<Task>
                         && !task.rests(now)) {
                     found.addUnresolved(CRASH_LOOP, service.id().value());
                 }
+            } else if (wasEvicted(task)) {
+                add(
+                        found,
+                        CRASH_LOOP,
+                        "task " + task.slot().suffix()
+                                + " was stopped on its node, and its restart policy allows no replacement");
+                return;
             } else if (task.phase().failure() && isLastAttempt(task)) {
                 if (Release.failure(service).isEmpty()) {
                     add(
@@ -100,6 +108,15 @@ record TaskProblems(ClusterState state, Instant now, Service service, List<Task>
                 found.addUnresolved(CRASH_LOOP, service.id().value());
             }
         }
+    }
+
+    /** A drain leaves the slot empty if the service is never restarted, which is the default in a project. */
+    private boolean wasEvicted(Task task) {
+        return task.phase() == Phase.SHUTDOWN
+                && task.desired() == Desired.SHUTDOWN
+                && task.slot() instanceof Slot.Replica
+                && service.progress() instanceof Progress.Settled
+                && state.spec(service).restart().condition() == Restart.Condition.NONE;
     }
 
     /** A rollout replaces an outdated task, but one that has settled skipped the nodes that take no new tasks. */

@@ -10,7 +10,6 @@ import io.stackctl.spec.ServiceSpec;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
@@ -70,7 +69,11 @@ final class OneWriter implements Invariant {
 
     @Override
     public void beforeStart(World world, NodeId node, TaskKey key) {
-        var view = Objects.requireNonNull(world.agents.get(node)).view;
+        var agent = world.agents.get(node);
+        if (agent == null) {
+            return; // The cluster does not wait for a node that was removed.
+        }
+        var view = agent.view;
         view.tasks()
                 .get(key)
                 .map(task -> view.spec(task.spec()))
