@@ -2,8 +2,8 @@ package io.stackctl.compose;
 
 import io.stackctl.compose.model.Located;
 import io.stackctl.diagnostic.Code;
-import io.stackctl.spec.ExposedPorts;
-import io.stackctl.spec.ProjectLifecycle;
+import io.stackctl.spec.project.ExposedPorts;
+import io.stackctl.spec.project.ProjectLifecycle;
 import io.stackctl.yaml.Yaml;
 import java.math.BigDecimal;
 import java.math.RoundingMode;

@@ -2,7 +2,7 @@ package io.stackctl.compose;
 
 import io.stackctl.compose.model.Located;
 import io.stackctl.diagnostic.Code;
-import io.stackctl.spec.SharedNamespaces.Kind;
+import io.stackctl.spec.project.SharedNamespaces.Kind;
 import io.stackctl.yaml.Span;
 import io.stackctl.yaml.Yaml;
 import java.util.ArrayList;

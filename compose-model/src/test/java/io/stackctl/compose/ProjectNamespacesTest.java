@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.convert.StackConverter;
 import io.stackctl.diagnostic.Code;
-import io.stackctl.spec.SharedNamespaces;
-import io.stackctl.spec.SharedNamespaces.Kind;
+import io.stackctl.spec.project.SharedNamespaces;
+import io.stackctl.spec.project.SharedNamespaces.Kind;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

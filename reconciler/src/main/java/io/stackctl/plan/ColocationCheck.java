@@ -2,10 +2,10 @@ package io.stackctl.plan;
 
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.plan.Refusal.Unplaceable;
-import io.stackctl.spec.Colocation;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.ServiceSpec;
-import io.stackctl.spec.SharedNamespaces;
+import io.stackctl.spec.project.Colocation;
+import io.stackctl.spec.project.SharedNamespaces;
 import io.stackctl.volume.VolumeScheduler;
 import java.util.List;
 import java.util.Optional;

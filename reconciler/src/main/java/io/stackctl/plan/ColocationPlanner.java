@@ -2,9 +2,9 @@ package io.stackctl.plan;
 
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
-import io.stackctl.spec.Colocation;
-import io.stackctl.spec.ProjectLifecycle;
-import io.stackctl.spec.SharedNamespaces;
+import io.stackctl.spec.project.Colocation;
+import io.stackctl.spec.project.ProjectLifecycle;
+import io.stackctl.spec.project.SharedNamespaces;
 import io.stackctl.volume.VolumeScheduler;
 import java.util.Optional;
 

@@ -6,8 +6,8 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Slot;
 import io.stackctl.schedule.Place;
 import io.stackctl.schedule.Slots;
-import io.stackctl.spec.ProjectLifecycle;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.project.ProjectLifecycle;
 import java.time.Instant;
 
 /** Counts the slots that a rollout of a project's service would start again, as Compose starts exited containers. */

@@ -8,8 +8,8 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.SpecVersion;
 import io.stackctl.release.Scaling;
-import io.stackctl.spec.ProjectLifecycle;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.project.ProjectLifecycle;
 import java.time.Instant;
 import java.util.Optional;
 

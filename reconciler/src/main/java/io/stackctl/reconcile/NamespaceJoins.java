@@ -5,8 +5,8 @@ import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
-import io.stackctl.spec.Colocation;
-import io.stackctl.spec.SharedNamespaces;
+import io.stackctl.spec.project.Colocation;
+import io.stackctl.spec.project.SharedNamespaces;
 import java.util.List;
 import java.util.Optional;
 

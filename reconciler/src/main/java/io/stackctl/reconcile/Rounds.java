@@ -2,9 +2,9 @@ package io.stackctl.reconcile;
 
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.ServiceId;
-import io.stackctl.spec.Colocation;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.project.Colocation;
 import io.stackctl.volume.VolumeMount;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -5,7 +5,7 @@ import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Task;
 import io.stackctl.release.Release;
 import io.stackctl.schedule.Place;
-import io.stackctl.spec.ProjectLifecycle;
+import io.stackctl.spec.project.ProjectLifecycle;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;

@@ -167,11 +167,11 @@ public record ServiceSpec(
                 .toList();
     }
 
-    ServiceSpec withLabels(SortedMap<String, String> others) {
+    public ServiceSpec withLabels(SortedMap<String, String> others) {
         return copy(copy -> copy.labels = others);
     }
 
-    ServiceSpec withRestart(Restart other) {
+    public ServiceSpec withRestart(Restart other) {
         return copy(copy -> copy.restart = other);
     }
 

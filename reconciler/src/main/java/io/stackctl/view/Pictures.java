@@ -13,7 +13,7 @@ import io.stackctl.cluster.Table;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskKey;
 import io.stackctl.spec.Ipv4Address;
-import io.stackctl.spec.ProjectLifecycle;
+import io.stackctl.spec.project.ProjectLifecycle;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;

@@ -20,6 +20,7 @@ final class Modules {
         "io.stackctl.release..",
         "io.stackctl.volume..",
         "io.stackctl.storage..",
+        "io.stackctl.problem..",
         "io.stackctl.plan..",
         "io.stackctl.policy..",
         "io.stackctl.view..",

@@ -10,7 +10,7 @@ import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.Status;
 import io.stackctl.cluster.Task;
 import io.stackctl.plan.ServiceOperations.Operation;
-import io.stackctl.spec.ProjectLifecycle;
+import io.stackctl.spec.project.ProjectLifecycle;
 import io.stackctl.view.Pictures;
 import io.stackctl.view.StackPhase;
 import java.time.Duration;

@@ -6,7 +6,7 @@ import io.stackctl.spec.Ipv6Address;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.NodeAccess;
 import io.stackctl.spec.ServiceSpec;
-import io.stackctl.spec.SharedNamespaces;
+import io.stackctl.spec.project.SharedNamespaces;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

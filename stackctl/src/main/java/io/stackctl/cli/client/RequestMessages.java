@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import io.stackctl.cluster.Bytes;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Trust;
-import io.stackctl.spec.ProjectLifecycle;
+import io.stackctl.spec.project.ProjectLifecycle;
 import io.stackctl.wire.Nanos;
 import io.stackctl.wire.Pairs;
 import io.stackctl.wire.SpecCodec;

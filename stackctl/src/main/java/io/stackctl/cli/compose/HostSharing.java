@@ -1,13 +1,13 @@
 package io.stackctl.cli.compose;
 
 import io.stackctl.cli.command.CommandException;
-import io.stackctl.spec.Colocation;
 import io.stackctl.spec.DockerSocket;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.PortSpec;
 import io.stackctl.spec.ServiceSpec;
-import io.stackctl.spec.SharedNamespaces;
 import io.stackctl.spec.StackSpec;
+import io.stackctl.spec.project.Colocation;
+import io.stackctl.spec.project.SharedNamespaces;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

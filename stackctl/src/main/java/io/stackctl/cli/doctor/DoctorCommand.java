@@ -194,7 +194,14 @@ public final class DoctorCommand implements Callable<Integer> {
                             false, false, true, false, context.clock().instant()))));
             if (admin) {
                 found.addAll(adminOnly("managers", () -> managers(client, nodes)));
-                found.addAll(adminOnly("trust rules", () -> trustRules(client)));
+                found.addAll(adminOnly(
+                        "trust rules",
+                        () -> ifSupported(
+                                () -> TrustRuleChecks.of(client.trustRules().list()))));
+                found.addAll(adminOnly(
+                        "webhooks",
+                        () -> ifSupported(
+                                () -> WebhookChecks.of(client.webhooks().list()))));
             } else {
                 found.add(Finding.warn(
                         "access",
@@ -231,11 +238,11 @@ public final class DoctorCommand implements Callable<Integer> {
         return new ManagerChecks(nodes, before, client.swarm().diagnose()).run();
     }
 
-    private static List<Finding> trustRules(ClusterClient client) throws ClusterException, InterruptedException {
+    private static List<Finding> ifSupported(Check check) throws ClusterException, InterruptedException {
         try {
-            return TrustRuleChecks.of(client.trustRules().list());
+            return check.run();
         } catch (ClusterException failure) {
-            // A manager that predates trust rules lacks the call, and has no rules.
+            // A manager that predates a feature lacks its call, and has nothing to check.
             if (failure.reason() != ClusterException.Reason.NO_CLUSTER) {
                 throw failure;
             }

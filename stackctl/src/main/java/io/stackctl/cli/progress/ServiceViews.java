@@ -12,7 +12,7 @@ import io.stackctl.plan.Effect;
 import io.stackctl.plan.FieldChange;
 import io.stackctl.plan.ObjectKind;
 import io.stackctl.plan.PlanStep;
-import io.stackctl.spec.ProjectLifecycle;
+import io.stackctl.spec.project.ProjectLifecycle;
 import io.stackctl.view.StackPhase;
 import java.time.Duration;
 import java.time.Instant;

@@ -8,7 +8,7 @@ import io.stackctl.cli.command.CommandContext;
 import io.stackctl.cli.wait.WaitOptions;
 import io.stackctl.cluster.Task;
 import io.stackctl.plan.ServiceOperations.Operation;
-import io.stackctl.spec.ProjectLifecycle;
+import io.stackctl.spec.project.ProjectLifecycle;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

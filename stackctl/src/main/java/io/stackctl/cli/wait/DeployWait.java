@@ -19,7 +19,7 @@ import io.stackctl.cli.progress.Verdict;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Task;
 import io.stackctl.plan.PlanStep;
-import io.stackctl.spec.ProjectLifecycle;
+import io.stackctl.spec.project.ProjectLifecycle;
 import io.stackctl.view.StackPhase;
 import java.time.Duration;
 import java.util.ArrayList;

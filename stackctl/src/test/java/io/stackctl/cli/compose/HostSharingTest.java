@@ -8,7 +8,7 @@ import io.stackctl.compose.ComposeLoader;
 import io.stackctl.compose.Environment;
 import io.stackctl.compose.Reading;
 import io.stackctl.convert.StackConverter;
-import io.stackctl.spec.Colocation;
+import io.stackctl.spec.project.Colocation;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

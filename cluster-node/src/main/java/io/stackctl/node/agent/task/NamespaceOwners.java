@@ -6,7 +6,7 @@ import io.stackctl.node.docker.ContainerState;
 import io.stackctl.node.docker.Labels;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.spec.ServiceSpec;
-import io.stackctl.spec.SharedNamespaces;
+import io.stackctl.spec.project.SharedNamespaces;
 import io.stackctl.view.NodePicture;
 import io.stackctl.view.TaskAssignment;
 import java.util.Collection;

@@ -11,7 +11,7 @@ import io.stackctl.node.docker.ContainerState.Condition;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.docker.RuntimeFailure.Kind;
 import io.stackctl.node.limits.AgentLimits;
-import io.stackctl.spec.ProjectLifecycle;
+import io.stackctl.spec.project.ProjectLifecycle;
 import io.stackctl.view.TaskAssignment;
 import java.time.Duration;
 import java.util.Optional;

@@ -1,5 +1,10 @@
-package io.stackctl.spec;
+package io.stackctl.spec.project;
 
+import io.stackctl.spec.AnonymousVolumes;
+import io.stackctl.spec.DockerSocket;
+import io.stackctl.spec.MountSpec;
+import io.stackctl.spec.Namespace;
+import io.stackctl.spec.ServiceSpec;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;

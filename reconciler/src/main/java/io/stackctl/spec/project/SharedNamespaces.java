@@ -1,5 +1,9 @@
-package io.stackctl.spec;
+package io.stackctl.spec.project;
 
+import io.stackctl.spec.Immutable;
+import io.stackctl.spec.Namespace;
+import io.stackctl.spec.NetworkAttachment;
+import io.stackctl.spec.ServiceSpec;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

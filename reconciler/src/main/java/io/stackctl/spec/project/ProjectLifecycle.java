@@ -1,6 +1,10 @@
-package io.stackctl.spec;
+package io.stackctl.spec.project;
 
+import io.stackctl.spec.Namespace;
+import io.stackctl.spec.Restart;
+import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.ServiceSpec.Dependencies.Condition;
+import io.stackctl.spec.StackSpec;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;

@@ -1,5 +1,6 @@
-package io.stackctl.spec;
+package io.stackctl.spec.project;
 
+import io.stackctl.spec.ServiceSpec;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
