@@ -3,6 +3,7 @@ package io.stackctl.node.docker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.dockerjava.api.model.HostConfig;
+import com.github.dockerjava.api.model.Network;
 import io.stackctl.cluster.ClusterId;
 import io.stackctl.cluster.NetworkId;
 import io.stackctl.cluster.NodeId;
@@ -63,6 +64,18 @@ class EngineInferenceTest {
             var least = rank(other).compareTo(rank(plain)) < 0 ? other : plain;
             assertThat(routesOn(other, plain)).contains("default via " + least.gateway() + " ");
         }
+    }
+
+    @Test
+    void aNetworkIsNotMistakenForOneWhoseEngineIdStartsWithItsName() throws RuntimeFailure {
+        var client = engine.client();
+        network("first-network", "first", "10.117.14.0/24", Optional.empty(), Optional.empty());
+        var first =
+                client.inspectNetworkCmd().withNetworkId("first-network").exec().getId();
+
+        network(first.substring(0, 8), "second", "10.117.15.0/24", Optional.empty(), Optional.empty());
+
+        assertThat(client.listNetworksCmd().exec()).extracting(Network::getId).contains(first);
     }
 
     private static GatewayRank rank(NetworkAssignment network) {

@@ -166,7 +166,9 @@ public final class EngineNetworks {
     private Optional<JsonNode> find(String id) throws RuntimeFailure {
         var found = filtered("label", Labels.NETWORK + "=" + id);
         if (found.isEmpty()) {
-            return http.find(EngineCall.get("networks", id));
+            // The engine also matches a prefix of its own IDs.
+            return http.find(EngineCall.get("networks", id))
+                    .filter(network -> network.path("Name").asString(id).equals(id));
         }
         note(id, found.path(0).path("Name").asString(id));
         return Optional.of(found.path(0));
