@@ -101,7 +101,15 @@ class NodeLimitsTest {
             awaitTasks("stalled", "/a:1: 0 of 1 layers");
             succeed("rm", "stalled", "stored");
 
-            Await.until("the engine has closed the downloads", LIMIT, () -> registry.stalledDownloads() == 0);
+            // The engine downloads three layers at a time. Engine 20.10 frees a cancelled download's turn, but leaves
+            // its socket open.
+            registry.hasImage("later", "1", layer());
+            succeed(deploy(
+                    "later",
+                    "app: {image: \"%s/later:1\", init: true, deploy: {update_config: {monitor: 1s}}}"
+                            .formatted(registry.host()),
+                    "--timeout=45s"));
+            succeed("rm", "later");
             succeed("image", "rm", "--force", "limits/stored:1");
         }
     }

@@ -32,7 +32,9 @@ final class ImageRequests {
         @Override
         public Planned<Revision> plan(ClusterState state, Context context) {
             var now = context.now();
-            var hold = Optional.of(now.plus(ImageLimits.UNUSED)).filter(_ -> !tag);
+            // The hold protects an image until its first deploy. One that is uploaded again has had that.
+            var hold = Optional.of(now.plus(ImageLimits.UNUSED))
+                    .filter(_ -> !tag && !ImageCatalog.users(state).containsKey(reference));
             var image = new StoredImage(stack, name, reference, variants, tag, now, hold);
             if (state.images().size() >= ImageLimits.IMAGES && !state.images().contains(image.key())) {
                 return refused(
