@@ -49,6 +49,11 @@ final class CommandBatches {
         return failures;
     }
 
+    /** Gives the next batch a new process, in case a failure came from what this one has cached. */
+    void restart() {
+        process.end();
+    }
+
     private static List<Failure> failures(List<String> commands, List<String> said) throws IOException {
         var failures = new ArrayList<Failure>();
         var words = new ArrayList<String>();

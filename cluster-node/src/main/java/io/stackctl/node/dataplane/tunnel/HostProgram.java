@@ -84,6 +84,7 @@ public final class HostProgram {
         var mayFail = Set.copyOf(removals);
         for (var failure : batches(all)) {
             if (!mayFail.contains(failure.command())) {
+                batches.restart();
                 throw refusal(failure.words(), failure.command());
             }
         }

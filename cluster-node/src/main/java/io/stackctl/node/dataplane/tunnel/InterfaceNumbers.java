@@ -27,7 +27,10 @@ final class InterfaceNumbers {
         this.interfaces = interfaces;
     }
 
-    /** Whether every interface in the commands still has the index that it had for earlier commands. */
+    /**
+     * Whether a running process is sure to have the current index of every interface in the commands. It caches all interfaces when it starts,
+     * so it may know a predecessor of one that is named for the first time or is being created.
+     */
     boolean stayIn(List<String> commands) {
         var names = new TreeSet<String>();
         for (var command : commands) {
@@ -46,10 +49,10 @@ final class InterfaceNumbers {
         }
         for (var name : names) {
             var number = number(name);
-            same &= number.equals(known.getOrDefault(name, number));
+            same &= number.equals(known.getOrDefault(name, ""));
             known.put(name, number);
         }
-        return same;
+        return same && commands.stream().noneMatch(command -> command.startsWith("link add "));
     }
 
     private String number(String name) {

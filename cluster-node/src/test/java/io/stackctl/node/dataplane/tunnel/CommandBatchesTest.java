@@ -170,4 +170,27 @@ class CommandBatchesTest {
                         "1 dev br-1",
                         "2 dev br-2");
     }
+
+    /** The programs read all interfaces when they start, and not only those that commands name. */
+    @Test
+    void anInterfaceThatNoCommandHasNamedGetsANewProcess() throws IOException {
+        var program = program(LONG, LONG);
+        assertThat(program.run(List.of("add 1"))).isEmpty();
+        Files.writeString(Files.createDirectory(folder.resolve("vx-1")).resolve("ifindex"), "6");
+
+        assertThat(program.run(List.of("add 2 dev vx-1"))).isEmpty();
+        assertThat(program.run(List.of("add 3 dev vx-1"))).isEmpty();
+
+        assertThat(log()).containsExactly(START, "1", START, "2 dev vx-1", "3 dev vx-1");
+    }
+
+    @Test
+    void anInterfaceIsCreatedByANewProcess() throws IOException {
+        var program = program(LONG, LONG);
+        assertThat(program.run(List.of("add 1"))).isEmpty();
+
+        program.run(List.of("link add vx-1 type vxlan", "add 2 dev vx-1"));
+
+        assertThat(log()).containsExactly(START, "1", START, "2 dev vx-1");
+    }
 }
