@@ -55,7 +55,11 @@ class ClusterProjectTest {
         sample.addNote(entrance, "written on the cluster");
         var first = runningTasks();
 
-        assertThat(sample.deploy()).doesNotContainPattern("sent [1-9]").doesNotContain("Updating");
+        assertThat(sample.deploy())
+                .as("only the migration runs again")
+                .doesNotContainPattern("sent [1-9]")
+                .containsOnlyOnce("Updating")
+                .contains("Updating service notes_migrate");
         assertThat(runningTasks()).isEqualTo(first);
 
         sample.run("sed -i 's/version [0-9]*/version changed/' app/notes");

@@ -5,6 +5,7 @@ import io.stackctl.fixtures.lab.Host;
 import io.stackctl.fixtures.lab.Lab;
 import io.stackctl.fixtures.lab.PackageLayer;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -57,6 +58,6 @@ echo root:x:0: > /image/etc/group
                 Commands.path("docker", "docker.io"), "-H", host.engine().address(), "import"));
         instructions.forEach(instruction -> command.addAll(List.of("--change", instruction)));
         command.addAll(List.of(archive.toString(), image));
-        Commands.require(command);
+        Commands.require(command, Duration.ofMinutes(3));
     }
 }

@@ -44,6 +44,10 @@ class ProjectUpgradeTest {
                     .doesNotContain("Updating");
 
             node.upgrade();
+            Await.until(
+                    "the node has reconnected",
+                    LIMIT,
+                    () -> node.ask("exec", "demo_crashing", "hostname").code() == 0);
             var crashed = exec(node, "crashing", "hostname");
             good(node.shell(docker + " kill " + crashed));
             Await.until("the task is replaced", LIMIT, () -> {

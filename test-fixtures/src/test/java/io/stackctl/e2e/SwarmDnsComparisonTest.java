@@ -34,7 +34,7 @@ networks:
   back: {ipam: {config: [{subnet: 10.71.2.0/24}]}}
 """.formatted(TestImages.ECHO);
 
-    private static final String FRONT = "10.71.1.";
+    private static final String FRONT = "10\\.7[12]\\.1\\..*";
 
     /** Capitals stand for what differs between deploys; each is also asked with a network name appended. */
     private static final List<String> NAMES = List.of(
@@ -69,7 +69,8 @@ networks:
                     .containsEntry("peer.demo_back", "");
 
             var ours = LabCluster.found(lab, 1);
-            ours.deployed(ours.member(1), "demo", STACK);
+            // An engine that leaves a swarm sometimes keeps one of its networks, and with it the subnet.
+            ours.deployed(ours.member(1), "demo", STACK.replace("10.71.", "10.72."));
 
             assertThat(answers(ours, "")).containsExactlyInAnyOrderEntriesOf(swarm);
             var remote = LabTask.of(ours.member(2), "demo_peer").addresses().getFirst();
@@ -138,7 +139,7 @@ networks:
             values.put(
                     "ADDRESS" + number,
                     peer.addresses().stream()
-                            .filter(address -> address.startsWith(FRONT))
+                            .filter(address -> address.matches(FRONT))
                             .findFirst()
                             .orElseThrow());
         }
