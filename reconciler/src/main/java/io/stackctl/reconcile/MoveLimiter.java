@@ -23,7 +23,8 @@ final class MoveLimiter {
 
     /** Whether the task may move now. A serving task counts against the limit. */
     boolean begin(Task task) {
-        if (draft.lost(task.node()) || !serves(task)) {
+        // One node that lags, such as a new one, does not mean that the task has no traffic.
+        if (draft.lost(task.node()) || !(task.serving() instanceof Serving.In)) {
             return true;
         }
         int left = room.orElseGet(this::room);
