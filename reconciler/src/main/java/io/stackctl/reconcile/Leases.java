@@ -19,6 +19,9 @@ final class Leases {
         if (lease.isEmpty() || !mayRun(task) || !draft.lost(task.node())) {
             return false;
         }
+        if (survivesItsLease(draft, task)) {
+            return true;
+        }
         var end = draft.heard(task.node().orElseThrow()).plus(lease.get().replacedAfter());
         if (!draft.now().isBefore(end)) {
             return false;
@@ -40,9 +43,18 @@ final class Leases {
         return Optional.empty();
     }
 
-    static String words(Task holding) {
+    static String words(Draft draft, Task holding) {
         return "task " + holding.id() + " may still run on node "
-                + holding.node().orElseThrow() + " until its lease expires";
+                + holding.node().orElseThrow()
+                + (survivesItsLease(draft, holding)
+                        ? ", which could not stop its container; restart the node, or remove it if it is off"
+                        : " until its lease expires");
+    }
+
+    /** A node that has failed to kill a container cannot enforce its lease either. Removing the node overrides this. */
+    private static boolean survivesItsLease(Draft draft, Task task) {
+        return task.stopFailure().isPresent()
+                && task.node().flatMap(id -> draft.state().nodes().get(id)).isPresent();
     }
 
     private static boolean mayRun(Task task) {

@@ -43,6 +43,8 @@ final class Agent {
 
     private boolean resends;
     private boolean adopting;
+    /** The session in which {@link #view} was received. */
+    private int viewSession;
 
     Agent(World world, NodeId node) {
         this.world = world;
@@ -73,6 +75,7 @@ final class Agent {
             return;
         }
         view = world.state;
+        viewSession = session;
         followAll();
         containers.keySet().removeIf(key -> view.tasks().get(key).isEmpty());
         announce();
@@ -160,6 +163,9 @@ final class Agent {
         if (container.phase != Phase.READY || container.starting || !engine.answers || !lease.allows(container)) {
             return;
         }
+        if (container.lease.isPresent() && viewSession != session) {
+            return;
+        }
         container.starting = true;
         lease.watch(container);
         for (var invariant : world.invariants) {
@@ -233,6 +239,7 @@ final class Agent {
             become(key, container, Phase.SHUTDOWN);
             return;
         }
+        container.survivedKill = true;
         var obstacle = TaskAbandonment.obstacle(spec.get(), container.slot, Set.of());
         boolean overdue = !world.now.isBefore(began.plus(AgentLimits.STOP_PATIENCE));
         if (overdue && obstacle.isEmpty()) {

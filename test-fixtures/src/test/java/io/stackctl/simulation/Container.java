@@ -12,6 +12,7 @@ final class Container {
     Phase phase = Phase.ACCEPTED;
     boolean starting;
     boolean stopping;
+    boolean survivedKill;
     /** The process exited while the engine was unresponsive, so its exit status is unknown. */
     boolean gone;
     /** The node was marked down while the container ran, so the cluster may have started a replacement. */

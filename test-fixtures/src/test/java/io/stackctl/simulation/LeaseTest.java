@@ -117,6 +117,31 @@ class LeaseTest {
     }
 
     @Test
+    void aContainerThatSurvivedAKillIsWaitedForBeyondItsLease() {
+        var task = runs(Duration.ofSeconds(10));
+        agentOf(task).engine.failKills(world.now.plusSeconds(600));
+        requests.deploy(SpecBuilder.service("db")
+                .replicas(1)
+                .image("good:2")
+                .lease(Duration.ofSeconds(10))
+                .pace(Duration.ZERO, Duration.ofMinutes(5))
+                .build());
+        requests.deployed();
+        world.runUntil(world.now.plusSeconds(30));
+
+        var lost = lose(task);
+        world.runUntil(world.now.plusSeconds(120));
+
+        assertThat(startedElsewhere(task)).isFalse();
+        assertThat(world.tasks().stream().flatMap(other -> other.waiting().stream()))
+                .anyMatch(why -> why.contains("could not stop its container"));
+
+        lost.reconnect(true);
+        state(lost.node(), Node.State.READY);
+        untilStartedElsewhere(task);
+    }
+
+    @Test
     void aNewLeaderCountsFromItsElection() {
         var task = runs(Duration.ofSeconds(10));
         lose(task);

@@ -29,6 +29,7 @@ final class LeasedSlotRunsOnce implements Invariant {
                 .forEach(agent -> agent.containers.forEach((other, container) -> Violation.unless(
                         !container.live()
                                 || other.equals(key)
+                                || beyondReach(world, agent, other, container)
                                 || !other.service().equals(key.service())
                                 || !container.slot.equals(starting.slot),
                         "%s starts on %s while %s runs on %s, which has a lease",
@@ -36,6 +37,16 @@ final class LeasedSlotRunsOnce implements Invariant {
                         node,
                         other,
                         agent.node())));
+    }
+
+    /**
+     * No lease can stop a process that survives SIGKILL. The managers wait for it while its node is up, or if the node has
+     * reported it and is still a member.
+     */
+    private static boolean beyondReach(World world, Agent agent, TaskKey key, Container container) {
+        boolean reported =
+                world.state.tasks().get(key).flatMap(Task::stopFailure).isPresent();
+        return container.survivedKill && (world.gone.contains(agent) || (world.down(agent.node()) && !reported));
     }
 
     @Override

@@ -302,6 +302,7 @@ public final class Agent implements AutoCloseable {
             return String.valueOf(broken.getMessage());
         } finally {
             current = Optional.empty();
+            worker.leases().sessionEnded();
             clients.sessionOver();
             clock.sessionEnded();
         }

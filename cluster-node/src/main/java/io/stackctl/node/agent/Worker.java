@@ -227,6 +227,7 @@ public final class Worker implements AutoCloseable {
         }
         boolean sameNetworks = tools.networks().wants(picture.networks());
         take(picture, Immutable.emptyMap(), true, !first);
+        tools.leases().assignmentsReceived();
         if (picture.revision().compareTo(newest) > 0) {
             newest = picture.revision();
         }

@@ -136,6 +136,26 @@ class LeaseTest {
     }
 
     @Test
+    void aRenewalStartsNoTaskBeforeTheNewSessionHasSaidThatItIsStillWanted() throws IOException {
+        manager.confirms = false;
+        agent.start();
+        Await.until("a session", LIMIT, () -> manager.sessions() > 0);
+        manager.tell(both().build());
+        bench.awaitMessage("leased", "waiting for a manager to confirm this node's lease");
+
+        // The managers may have replaced the task between the sessions.
+        manager.endSession();
+        Await.until("another session", LIMIT, () -> manager.sessions() > 1);
+        manager.confirms = true;
+        awaitHeartbeat();
+        awaitHeartbeat();
+        assertThat(bench.engine.starts("leased")).isZero();
+
+        manager.tell(both().build());
+        bench.await("leased", Phase.RUNNING);
+    }
+
+    @Test
     void aDaemonThatStartsAfterTheEndOfTheLeaseStopsTheTaskFirst() throws IOException {
         runs();
         agent.close();

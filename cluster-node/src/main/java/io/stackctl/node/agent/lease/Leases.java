@@ -34,6 +34,7 @@ public final class Leases {
     private final Set<TaskKey> ended = ConcurrentHashMap.newKeySet();
     private Optional<Duration> renewed;
     private boolean keeps = true;
+    private volatile boolean assignmentsCurrent;
     private volatile Runnable onRevival = () -> {};
 
     public Leases(BootClock clock, Path file) {
@@ -83,10 +84,23 @@ public final class Leases {
         renewed = Optional.empty();
     }
 
-    /** Returns whether the task may start: it has no lease, or its lease is not about to expire. */
+    /** Records that the node's tasks are those that its current session has assigned. */
+    public void assignmentsReceived() {
+        if (!assignmentsCurrent) {
+            assignmentsCurrent = true;
+            onRevival.run();
+        }
+    }
+
+    /** The managers may replace a task from now on, and the next session can renew the lease before it says so. */
+    public void sessionEnded() {
+        assignmentsCurrent = false;
+    }
+
+    /** Returns whether the task may start: it has no lease, or it is known to be wanted and its lease is not about to expire. */
     public boolean allow(TaskAssignment task) {
         return untilStop(task)
-                .map(left -> left.compareTo(AgentLimits.LEASE_START) > 0)
+                .map(left -> assignmentsCurrent && left.compareTo(AgentLimits.LEASE_START) > 0)
                 .orElse(true);
     }
 

@@ -34,7 +34,7 @@ final class ContainerStart {
                 : Optional.of("waiting for a manager to confirm this node's lease");
     }
 
-    /** Starts nothing if the task is told to stop while it waits for its turn. */
+    /** Starts nothing if the task is told to stop, or loses its lease, while it waits for its turn. */
     void run(TaskAssignment task, ContainerState container, StartQueue queue)
             throws RuntimeFailure, InterruptedException {
         var spec = task.spec().container();
@@ -48,6 +48,10 @@ final class ContainerStart {
         tools.sockets().beforeStart(spec);
         var turn = queue.await(task);
         if (turn.isEmpty()) {
+            return;
+        }
+        if (!tools.leases().allow(task)) {
+            turn.get().close();
             return;
         }
         outage.starts();

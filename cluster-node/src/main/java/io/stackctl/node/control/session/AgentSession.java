@@ -2,6 +2,7 @@ package io.stackctl.node.control.session;
 
 import io.grpc.Status;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeCondition;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Revision;
@@ -355,7 +356,7 @@ public final class AgentSession {
 
     /** Returns false if the session has ended. */
     private boolean sendRevision(Pictures seen) throws InterruptedException {
-        if (!publisher.assigning()) {
+        if (!publisher.assigning() || mayBeReplaced(seen)) {
             looked = seen.state().revision();
             return true;
         }
@@ -392,6 +393,19 @@ public final class AgentSession {
         acknowledgements.sending(looked);
         rest(latest.state(), PollIntervals.UPDATE_PACE, Duration.ZERO);
         return send(ManagerMessage.newBuilder().setAssignments(news.get()).build());
+    }
+
+    /**
+     * Until the node's return is committed, a transaction that replaces its leased tasks may be on its way. Their
+     * assignments must wait, or the node would start one of them.
+     */
+    private boolean mayBeReplaced(Pictures pictures) {
+        return pictures.state()
+                        .nodes()
+                        .get(node)
+                        .filter(self -> self.status().state() == Node.State.DOWN)
+                        .isPresent()
+                && HeartbeatInterval.hasLeases(pictures, node);
     }
 
     /** Returns false if the session has ended. A long wait is reported, or the node would be marked out of sync for it. */

@@ -35,7 +35,7 @@ final class HeartbeatInterval {
     }
 
     /** Heartbeats renew leases, which do not grow with the cluster. */
-    private static boolean hasLeases(Pictures pictures, NodeId node) {
+    static boolean hasLeases(Pictures pictures, NodeId node) {
         return pictures.byNode()
                 .get(node)
                 .orElse(Table.empty())
