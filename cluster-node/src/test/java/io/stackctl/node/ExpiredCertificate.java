@@ -28,13 +28,13 @@ final class ExpiredCertificate {
 
     static NodeCertificate joinAgain(JoinClient joining, PeerAddress manager, JoinToken token, NodeCertificate ended)
             throws TrustException {
-        var wish = new JoinClient.JoinParameters(
+        var request = new JoinClient.JoinParameters(
                 "request-" + System.nanoTime(),
                 token,
                 NodeAvailabilityMessage.NODE_AVAILABILITY_UNSPECIFIED,
                 "host-b",
                 "",
                 Optional.of(ended));
-        return joining.join(wish, List.of(manager)).credentials().certificate();
+        return joining.join(request, List.of(manager)).credentials().certificate();
     }
 }

@@ -60,7 +60,7 @@ class TwoNodesTest {
     private static final NodeId MANAGER = new NodeId("manager1");
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     private final EventLoops loops = EventLoops.start(2);
     private final MemoryStore store = new MemoryStore();
@@ -114,14 +114,14 @@ class TwoNodesTest {
     }
 
     private JoinClient.Joined join(JoinToken token) throws TrustException {
-        var wish = new JoinClient.JoinParameters(
+        var request = new JoinClient.JoinParameters(
                 "request-" + System.nanoTime(),
                 token,
                 NodeAvailabilityMessage.NODE_AVAILABILITY_ACTIVE,
                 "host-b",
                 ":7946");
         return new JoinClient(loops, InstantSource.system())
-                .join(wish, List.of(new PeerAddress("127.0.0.1", 1), address));
+                .join(request, List.of(new PeerAddress("127.0.0.1", 1), address));
     }
 
     private Node node(NodeId id) {
@@ -139,13 +139,13 @@ class TwoNodesTest {
         Worker() throws Exception {
             credentials = join(token(Node.Role.WORKER)).credentials();
             id = credentials.certificate().node();
-            var file = folder.resolve("managers-" + id);
+            var file = directory.resolve("managers-" + id);
             KnownManagers.write(file, List.of(address));
             managers = new KnownManagers(
                     file, () -> Optional.of(new Dialer(loops, credentials)), Optional.empty(), _ -> {});
             bench = new AgentFixture(
                     new Owner(credentials.certificate().cluster(), id),
-                    folder.resolve(id.value()),
+                    directory.resolve(id.value()),
                     new CountedLink(new GrpcManagerLink(managers), sessions),
                     "127.0.0.1:1");
         }
@@ -162,7 +162,7 @@ class TwoNodesTest {
     }
 
     @Test
-    void aMachineWithAWorkersTokenBecomesAWorker() throws Exception {
+    void aHostWithAWorkersTokenBecomesAWorker() throws Exception {
         var joined = join(token(Node.Role.WORKER));
         var certificate = joined.credentials().certificate();
         assertThat(certificate.role()).isEqualTo(Node.Role.WORKER);
@@ -210,7 +210,7 @@ class TwoNodesTest {
     }
 
     @Test
-    void aTokenMakesNobodyAnotherNode() throws Exception {
+    void aTokenCannotImpersonateAnotherNode() throws Exception {
         var victim = ended(Node.Role.WORKER);
         var thief = join(token(Node.Role.WORKER)).credentials().certificate();
         var stolen = new NodeCertificate(thief.key(), victim.chain(), victim.subject());
@@ -237,20 +237,20 @@ class TwoNodesTest {
 
     @Test
     void clocksThatDifferAreNamedAtAJoinAndRefusedWhenNoCertificateWouldHoldForBoth() throws Exception {
-        var wish = new JoinClient.JoinParameters(
+        var request = new JoinClient.JoinParameters(
                 "request-clock",
                 token(Node.Role.WORKER),
                 NodeAvailabilityMessage.NODE_AVAILABILITY_ACTIVE,
                 "host-b",
                 ":7946");
         InstantSource ahead = () -> Instant.now().plus(Duration.ofHours(2));
-        assertThatThrownBy(() -> new JoinClient(loops, ahead).join(wish, List.of(address)))
+        assertThatThrownBy(() -> new JoinClient(loops, ahead).join(request, List.of(address)))
                 .hasMessageMatching(
                         "this host's clock reads \\S+Z, but the manager's reads \\S+Z: certificates would be invalid on one of the hosts; synchronize their clocks");
         assertThat(store.state().nodes().size()).isEqualTo(1);
 
         InstantSource behind = () -> Instant.now().minus(Duration.ofMinutes(10));
-        var joined = new JoinClient(loops, behind).join(wish, List.of(address));
+        var joined = new JoinClient(loops, behind).join(request, List.of(address));
         assertThat(joined.warning().orElseThrow())
                 .matches("this host's clock reads \\S+Z, but the manager's reads \\S+Z");
     }
@@ -281,21 +281,21 @@ class TwoNodesTest {
     }
 
     @Test
-    void aWrongSecretIsRefusedAndMakesNoNode() {
+    void aWrongSecretIsRefusedAndCreatesNoNode() {
         var token = JoinToken.of(trust.withSecret(Node.Role.WORKER, JoinToken.newSecret()), Node.Role.WORKER);
         assertThatThrownBy(() -> join(token)).hasMessage("A valid join token is necessary to join this cluster");
         assertThat(store.state().nodes().size()).isEqualTo(1);
     }
 
     @Test
-    void aManagerWithAnotherRootHearsNoToken() {
+    void aManagerWithAnotherRootReceivesNoToken() {
         var other = Authority.create(Instant.now()).trust(Trust.CERTIFICATE_LIFE);
         assertThatThrownBy(() -> join(JoinToken.of(other, Node.Role.WORKER)))
                 .hasMessageStartingWith("remote CA does not match fingerprint. Expected: ");
     }
 
     @Test
-    void aWorkerHasASessionAndNoWayToTheClustersCommands() throws Exception {
+    void aWorkerHasASessionAndNoAccessToTheClustersCommands() throws Exception {
         try (var worker = new Worker()) {
             worker.await(Node.State.READY);
             var channel = new Dialer(loops, worker.credentials).dial(address);
@@ -309,7 +309,7 @@ class TwoNodesTest {
     }
 
     @Test
-    void aMachineThatJoinsWaitsUntilSomebodyLeads() throws Exception {
+    void aHostThatJoinsWaitsUntilThereIsALeader() throws Exception {
         store.follow();
         var joining = CompletableFuture.supplyAsync(() -> {
             try {
@@ -325,7 +325,7 @@ class TwoNodesTest {
     }
 
     @Test
-    void aLeaderThatIsElectedAgainIsGreetedAnewByItsNodes() throws Exception {
+    void aLeaderThatIsElectedAgainIsGreetedAgainByItsNodes() throws Exception {
         try (var worker = new Worker()) {
             worker.await(Node.State.READY);
             int before = worker.sessions.get();

@@ -15,7 +15,7 @@ final class AccessBinder {
     private static final Set<String> HOST = Set.of("host");
 
     /** The supported values of each key. Other values refer to containers that may run on another node. */
-    private static final Map<String, Set<String>> HONOURED = Map.of(
+    private static final Map<String, Set<String>> HONORED = Map.of(
             "pid", HOST,
             "ipc", Set.of("host", "none", "private", "shareable"),
             "userns_mode", HOST,
@@ -35,14 +35,14 @@ final class AccessBinder {
                 service.texts("device_cgroup_rules"),
                 service.text("shm_size").flatMap(AccessBinder::size),
                 new NodeAccess.Namespaces(
-                        honoured(service, "pid"),
-                        honoured(service, "ipc"),
-                        honoured(service, "userns_mode"),
-                        honoured(service, "cgroup").or(() -> honoured(service, "cgroupns_mode")),
-                        honoured(service, "uts")),
+                        supportedValue(service, "pid"),
+                        supportedValue(service, "ipc"),
+                        supportedValue(service, "userns_mode"),
+                        supportedValue(service, "cgroup").or(() -> supportedValue(service, "cgroupns_mode")),
+                        supportedValue(service, "uts")),
                 service.text("cgroup_parent"),
                 service.text("runtime"),
-                honoured(service, "network_mode"),
+                supportedValue(service, "network_mode"),
                 service.located("platform"),
                 pull(service.text("pull_policy").orElse("")));
     }
@@ -56,22 +56,22 @@ final class AccessBinder {
     }
 
     /** Returns whether the service's value for this key is supported. */
-    static boolean honours(ValueReader service, String key) {
+    static boolean supports(ValueReader service, String key) {
         return switch (key) {
             case "devices" ->
                 service.texts(key).stream()
                         .allMatch(device -> Devices.parse(device).isPresent());
             case "shm_size" -> service.text(key).flatMap(AccessBinder::size).isPresent();
             case "network_mode" ->
-                !service.has("networks") && honoured(service, key).isPresent();
-            default -> !HONOURED.containsKey(key) || honoured(service, key).isPresent();
+                !service.has("networks") && supportedValue(service, key).isPresent();
+            default -> !HONORED.containsKey(key) || supportedValue(service, key).isPresent();
         };
     }
 
-    private static Optional<String> honoured(ValueReader service, String key) {
+    private static Optional<String> supportedValue(ValueReader service, String key) {
         boolean conflict = key.equals("network_mode") && service.has("networks");
         return service.text(key)
-                .filter(value -> HONOURED.getOrDefault(key, Set.of()).contains(value))
+                .filter(value -> HONORED.getOrDefault(key, Set.of()).contains(value))
                 .filter(_ -> !conflict);
     }
 

@@ -58,7 +58,7 @@ public final class ComposeLoader {
         Optional<ComposeFile> file = loader.merged(names, true).map(tree -> Binder.bind(tree, environment, reading));
         file.filter(_ -> loader.complete).ifPresent(found -> {
             CrossCheck.check(found, files, loader.reading, loader.diagnostics);
-            KeyEffects.tell(found.tree(), loader.reading, loader.diagnostics);
+            KeyEffects.report(found.tree(), loader.reading, loader.diagnostics);
         });
         Diagnostics found = NoBreakSpaces.explain(loader.diagnostics.toDiagnostics());
         return new Loaded(file.filter(_ -> !found.hasErrors()), found);

@@ -137,7 +137,7 @@ final class Composition {
         return part.context().reading() != Reading.PEER ? part.file().tags() : MergeTags.NONE;
     }
 
-    void circle(Span place, String what) {
+    void reportCycle(Span place, String what) {
         diagnostics.add(
                 Diagnostic.at(place, Code.CIRCULAR_REFERENCE, what).withLabel("this reference creates a cycle"));
     }

@@ -62,10 +62,10 @@ final class Conversions {
         REAL("a number"),
         BOOLEAN("true or false");
 
-        private final String words;
+        private final String text;
 
-        Kind(String words) {
-            this.words = words;
+        Kind(String text) {
+            this.text = text;
         }
     }
 
@@ -101,7 +101,7 @@ final class Conversions {
         }
         return value(kind.get(), scalar.value().print())
                 .<Result>map(value -> new Converted(scalar.with(value)))
-                .orElseGet(() -> new Impossible(kind.get().words));
+                .orElseGet(() -> new Impossible(kind.get().text));
     }
 
     /** Whether the text is a number or a boolean for some key. */

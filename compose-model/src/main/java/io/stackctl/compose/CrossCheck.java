@@ -162,12 +162,12 @@ final class CrossCheck {
         size(kind, object, place, content.length, limit);
         if (reading != Reading.PEER && object.templateDriver().isPresent()) {
             GoTemplate.mistakeInFile(new String(content, StandardCharsets.UTF_8))
-                    .ifPresent(mistake -> diagnostics.add(Diagnostic.at(
+                    .ifPresent(error -> diagnostics.add(Diagnostic.at(
                                     place,
                                     Code.INVALID_VALUE,
-                                    kind + " `" + object.key() + "` is not a valid template: line " + mistake.line()
+                                    kind + " `" + object.key() + "` is not a valid template: line " + error.line()
                                             + ": "
-                                            + (kind.equals("secret") ? mistake.reasonOfSecret() : mistake.reason()))
+                                            + (kind.equals("secret") ? error.reasonOfSecret() : error.reason()))
                             .withLabel("fix the template, or remove `template_driver`")));
         }
     }

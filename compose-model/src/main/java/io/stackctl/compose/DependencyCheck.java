@@ -22,13 +22,13 @@ final class DependencyCheck {
     }
 
     void check() {
-        DependencyCycles circles = DependencyCycles.of(file.services());
+        DependencyCycles cycles = DependencyCycles.of(file.services());
         for (Service service : file.services().values()) {
             for (Dependency dependency : service.dependsOn()) {
                 String name = dependency.service().value();
                 if (!file.services().containsKey(name)) {
                     undefined(service, dependency);
-                } else if (circles.together(service.name(), name)) {
+                } else if (cycles.together(service.name(), name)) {
                     warn(
                             dependency,
                             name.equals(service.name())

@@ -30,14 +30,14 @@ final class DependencyCycles {
     }
 
     static DependencyCycles of(SortedMap<String, Service> services) {
-        DependencyCycles circles = new DependencyCycles(services);
+        DependencyCycles cycles = new DependencyCycles(services);
         for (String name : services.keySet()) {
-            if (!circles.order.containsKey(name)) {
-                circles.enter(name);
-                circles.walk();
+            if (!cycles.order.containsKey(name)) {
+                cycles.enter(name);
+                cycles.walk();
             }
         }
-        return circles;
+        return cycles;
     }
 
     /** Returns whether both services are in the same strongly connected component. */

@@ -105,7 +105,7 @@ final class DotEnv {
         boolean alone = at == text.length() || text.charAt(at) == '\n';
         boolean named = !name.isEmpty() && name.chars().noneMatch(c -> isBlank((char) c));
         if (!named || !(alone || text.charAt(at) == '=' || text.charAt(at) == ':')) {
-            mistake(started, "this line does not start with a variable name", "write NAME=value, or quote the value");
+            error(started, "this line does not start with a variable name", "write NAME=value, or quote the value");
             toLineEnd();
             return;
         }
@@ -139,12 +139,12 @@ final class DotEnv {
         }
         Optional<String> inner = quoted(quote);
         if (inner.isEmpty()) {
-            mistake(started, "unterminated quoted value", "add the closing quote, or use the other kind of quotes");
+            error(started, "unterminated quoted value", "add the closing quote, or use the other kind of quotes");
             return Optional.empty();
         }
         skipBlanks();
         if (at < text.length() && text.charAt(at) != '\n' && text.charAt(at) != '#') {
-            mistake(started, "unexpected text after the closing quote", "put the whole value inside the quotes");
+            error(started, "unexpected text after the closing quote", "put the whole value inside the quotes");
             toLineEnd();
             return Optional.empty();
         }
@@ -211,7 +211,7 @@ final class DotEnv {
                 yield Optional.of(replaced);
             }
             case Template.Malformed _ -> {
-                mistake(
+                error(
                         started,
                         "invalid variable reference after `$`",
                         "for a literal dollar sign, write `$$` or put the value in single quotes");
@@ -219,16 +219,13 @@ final class DotEnv {
             }
             case Template.Missing missing -> {
                 String reason = missing.message().isEmpty() ? "" : ": " + missing.message();
-                mistake(
-                        started,
-                        "required variable `" + missing.name() + "` has no value" + reason,
-                        "set the variable");
+                error(started, "required variable `" + missing.name() + "` has no value" + reason, "set the variable");
                 yield Optional.empty();
             }
         };
     }
 
-    private void mistake(int line, String message, String label) {
+    private void error(int line, String message, String label) {
         note(Code.INVALID_ENV_FILE, line, message, label);
     }
 

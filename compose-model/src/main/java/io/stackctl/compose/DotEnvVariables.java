@@ -2,9 +2,9 @@ package io.stackctl.compose;
 
 import io.stackctl.compose.Template.Malformed;
 import io.stackctl.compose.Template.Missing;
-import io.stackctl.compose.Template.Oddity;
 import io.stackctl.compose.Template.Replaced;
 import io.stackctl.compose.Template.Result;
+import io.stackctl.compose.Template.SuspiciousForm;
 import io.stackctl.compose.Template.Use;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,7 +71,7 @@ final class DotEnvVariables {
     private Result plain(String name, int at, int end) {
         Optional<String> value = variables.apply(name);
         if (value.isEmpty()) {
-            unset.add(new Use(name, false, false, Oddity.NONE, at, end - at));
+            unset.add(new Use(name, false, false, SuspiciousForm.NONE, at, end - at));
         }
         return new Replaced(value.orElse(""), List.of(), List.of());
     }

@@ -54,8 +54,8 @@ final class ExtendsResolver {
                 .with("services", new Yaml.Mapping(services, written.get().span()));
     }
 
-    /** @param road the chain of services being resolved, each as {@code path service} */
-    private Optional<Yaml.Mapping> service(Composition.Part part, String name, List<String> road) {
+    /** @param chain the chain of services being resolved, each as {@code path service} */
+    private Optional<Yaml.Mapping> service(Composition.Part part, String name, List<String> chain) {
         YamlPath path = YamlPath.of("services", name);
         Optional<Yaml.Mapping> own = path.find(part.normal()).flatMap(ValueReader::asMapping);
         Optional<Yaml> written = path.child("extends").find(part.sound());
@@ -64,12 +64,12 @@ final class ExtendsResolver {
         }
         Target target = target(part, written.get());
         String step = target.path() + " " + target.service();
-        road.add(part.path() + " " + name);
-        if (road.contains(step) || road.size() > Limits.FILES) {
-            composition.circle(target.span(), "service `" + name + "` extends itself");
+        chain.add(part.path() + " " + name);
+        if (chain.contains(step) || chain.size() > Limits.FILES) {
+            composition.reportCycle(target.span(), "service `" + name + "` extends itself");
             return own;
         }
-        Optional<Yaml.Mapping> base = other(target).flatMap(found -> base(found, target, road));
+        Optional<Yaml.Mapping> base = other(target).flatMap(found -> base(found, target, chain));
         MergeTags tags = composition.tags(part);
         return base.map(below -> merger.extend(at(tags, name, below), own.get()))
                 .or(() -> own);
@@ -87,7 +87,7 @@ final class ExtendsResolver {
                 .orElse(base);
     }
 
-    private Optional<Yaml.Mapping> base(Composition.Part part, Target target, List<String> road) {
+    private Optional<Yaml.Mapping> base(Composition.Part part, Target target, List<String> chain) {
         Set<String> names = part.sound()
                 .get("services")
                 .flatMap(ValueReader::asMapping)
@@ -103,7 +103,7 @@ final class ExtendsResolver {
                                     + part.file().root().span().source().name() + "`")));
             return Optional.empty();
         }
-        return service(part, target.service(), road);
+        return service(part, target.service(), chain);
     }
 
     private Optional<Composition.Part> other(Target target) {

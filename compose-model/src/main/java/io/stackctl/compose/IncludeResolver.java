@@ -50,7 +50,7 @@ final class IncludeResolver {
                         .map(context::absolute)
                         .toList();
         if (paths.stream().anyMatch(within::contains) || within.size() > Limits.FILES) {
-            composition.circle(entry.span(), "the file includes itself");
+            composition.reportCycle(entry.span(), "the file includes itself");
             return Optional.empty();
         }
         if (paths.isEmpty()) {

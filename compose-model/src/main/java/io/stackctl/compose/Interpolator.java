@@ -65,11 +65,11 @@ final class Interpolator {
                 yield scalar;
             }
             case Template.Replaced(var replaced, var uses, var dropped) -> {
-                dropped.stream().limit(Limits.ODDITIES_PER_VALUE).forEach(at -> warnOfDropped(place.part(at, 1)));
+                dropped.stream().limit(Limits.WARNINGS_PER_VALUE).forEach(at -> warnOfDropped(place.part(at, 1)));
                 int odd = 0;
                 for (Template.Use use : uses) {
-                    odd += use.oddity() == Template.Oddity.NONE ? 0 : 1;
-                    warn(use, odd <= Limits.ODDITIES_PER_VALUE, place);
+                    odd += use.suspiciousForm() == Template.SuspiciousForm.NONE ? 0 : 1;
+                    warn(use, odd <= Limits.WARNINGS_PER_VALUE, place);
                 }
                 Yaml.Scalar result = new Yaml.Scalar(new ScalarValue.Text(replaced), scalar.span(), Optional.of(text));
                 yield replaced.equals(text) ? scalar : convert(path, result);
@@ -115,9 +115,9 @@ final class Interpolator {
                 .withLabel("write `$$` for a literal dollar sign"));
     }
 
-    private void warn(Template.Use use, boolean ofOddity, Place place) {
-        if (ofOddity && reading != Reading.PROJECT) {
-            warnOfOddity(use, place);
+    private void warn(Template.Use use, boolean suspicious, Place place) {
+        if (suspicious && reading != Reading.PROJECT) {
+            warnIfSuspicious(use, place);
         }
         if (use.isEmpty() && warned.add(use.name())) {
             diagnostics.add(Diagnostic.at(
@@ -128,8 +128,8 @@ final class Interpolator {
         }
     }
 
-    private void warnOfOddity(Template.Use use, Place place) {
-        switch (use.oddity()) {
+    private void warnIfSuspicious(Template.Use use, Place place) {
+        switch (use.suspiciousForm()) {
             case NONE -> {}
             case BARE_OPERATOR ->
                 diagnostics.add(Diagnostic.at(
@@ -170,14 +170,14 @@ final class Interpolator {
          * value.
          */
         Span part(int at, int length) {
-            boolean quote = quoted.orElseGet(this::look);
+            boolean quote = quoted.orElseGet(this::looksQuoted);
             return asWritten
                     ? scalar.span()
                             .part((quote ? 1 : 0) + text.codePointCount(0, at), text.codePointCount(at, at + length))
                     : scalar.span();
         }
 
-        private boolean look() {
+        private boolean looksQuoted() {
             Span span = scalar.span();
             String line = span.source().line(span.line());
             int start = span.source().index(span.line(), span.column());

@@ -19,12 +19,12 @@ import java.util.Set;
 final class KeyEffects {
     private static final String SAME_NETWORK = "services on the same network can reach each other on any port";
     private static final String LIMITS = "set `deploy.resources.limits.cpus`";
-    private static final String ONE_MACHINE = "it applies only to local development with docker compose";
+    private static final String LOCAL_ONLY = "it applies only to local development with docker compose";
 
     /** Maps each ignored key to the reason or a replacement. */
     static final Map<String, String> IGNORED = Map.ofEntries(
             entry("annotations", "use `labels`"),
-            entry("attach", ONE_MACHINE),
+            entry("attach", LOCAL_ONLY),
             entry("blkio_config", "block I/O limits are not supported"),
             entry("build", "deploy with `--project` or `--build` to build the image and send it to the nodes"),
             entry("cpu_count", LIMITS),
@@ -33,24 +33,24 @@ final class KeyEffects {
             entry("cpu_rt_period", LIMITS),
             entry("cpu_rt_runtime", LIMITS),
             entry("credential_spec", "it applies only to Windows nodes"),
-            entry("develop", ONE_MACHINE),
+            entry("develop", LOCAL_ONLY),
             entry("external_links", SAME_NETWORK),
             entry("gpus", "use `deploy.resources.reservations.generic_resources`"),
             entry("label_file", "write the labels under `labels`"),
             entry("links", SAME_NETWORK),
             entry("mac_address", "the MAC address is derived from the IP address that the cluster assigns"),
             entry("mem_swappiness", "configure swappiness on the host"),
-            entry("models", ONE_MACHINE),
+            entry("models", LOCAL_ONLY),
             entry("oom_kill_disable", "use `oom_score_adj`"),
             entry("post_start", "run the command in the image's entrypoint"),
             entry("pre_stop", "run the command when the process receives `stop_signal`"),
-            entry("provider", ONE_MACHINE),
+            entry("provider", LOCAL_ONLY),
             entry("pull_refresh_after", "use `pull_policy: always`"),
             entry("storage_opt", "configure storage options in Docker Engine"),
             entry("use_api_socket", "mount /var/run/docker.sock as a volume"));
 
     /** Keys that Docker ignores and stackctl applies, each with the hint shown for an unsupported value. */
-    static final Map<String, String> HONOURED = Map.ofEntries(
+    static final Map<String, String> HONORED = Map.ofEntries(
             entry("cgroup", "use `host` or `private`"),
             entry("cgroup_parent", ""),
             entry("cgroupns_mode", "use `host` or `private`"),
@@ -87,7 +87,7 @@ final class KeyEffects {
         this.diagnostics = diagnostics;
     }
 
-    static void tell(Yaml.Mapping file, Reading reading, Diagnostics.Collector diagnostics) {
+    static void report(Yaml.Mapping file, Reading reading, Diagnostics.Collector diagnostics) {
         KeyEffects effects = new KeyEffects(file, reading, diagnostics);
         for (Yaml.Entry service : ValueReader.of(file).section("services").entries()) {
             ValueReader.asMapping(service.value())
@@ -100,15 +100,15 @@ final class KeyEffects {
         for (Yaml.Entry entry : service.entries().values()) {
             String key = entry.key().name();
             if ((key.equals(BuildForm.KEY) && reading.builds())
-                    || (project.isPresent() && project.get().tell(reader, entry))) {
+                    || (project.isPresent() && project.get().report(reader, entry))) {
                 continue;
             }
             if (IGNORED.containsKey(key)) {
                 warn(entry, Code.IGNORED_KEY, IGNORED.getOrDefault(key, ""));
             } else if (DEPRECATED.containsKey(key)) {
                 warn(entry, Code.DEPRECATED_KEY, DEPRECATED.getOrDefault(key, ""));
-            } else if (HONOURED.containsKey(key)) {
-                honoured(name, reader, entry);
+            } else if (HONORED.containsKey(key)) {
+                noteHonored(name, reader, entry);
             }
         }
         restart(reader);
@@ -134,12 +134,12 @@ final class KeyEffects {
     }
 
     /** The CLI strips " is honoured" from these notes to build its {@code ! now honoured} lines. */
-    private void honoured(String service, ValueReader reader, Yaml.Entry entry) {
+    private void noteHonored(String service, ValueReader reader, Yaml.Entry entry) {
         String key = entry.key().name();
         if (reading == Reading.PEER) {
             warn(entry, Code.IGNORED_KEY, "docker stack ignores it");
-        } else if (!AccessBinder.honours(reader, key)) {
-            warn(entry, Code.IGNORED_KEY, HONOURED.getOrDefault(key, ""));
+        } else if (!AccessBinder.supports(reader, key)) {
+            warn(entry, Code.IGNORED_KEY, HONORED.getOrDefault(key, ""));
         } else if (!NEW.contains(key)) {
             diagnostics.add(Diagnostic.at(
                             entry.key().span(), Code.NOW_HONOURED, "`" + key + "` of `" + service + "` is honoured")

@@ -18,7 +18,7 @@ public final class Limits {
     static final int VARIABLE_DEPTH = 20;
 
     /** The maximum number of interpolation warnings of one kind per value. */
-    static final int ODDITIES_PER_VALUE = 20;
+    static final int WARNINGS_PER_VALUE = 20;
 
     /**
      * The tree depth visible to the schema. It describes fewer than a dozen levels; deeper values are unconstrained.

@@ -160,10 +160,10 @@ final class Merger {
             items.addAll(above.items());
             return new Yaml.Sequence(items, above.span());
         }
-        return saysNothing(over) ? base : over;
+        return isEmptyValue(over) ? base : over;
     }
 
-    private static boolean saysNothing(Yaml value) {
+    private static boolean isEmptyValue(Yaml value) {
         return value instanceof Yaml.Scalar scalar
                 && switch (scalar.value()) {
                     case ScalarValue.Null() -> true;

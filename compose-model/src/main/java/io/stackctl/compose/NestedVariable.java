@@ -2,9 +2,9 @@ package io.stackctl.compose;
 
 import io.stackctl.compose.Template.Malformed;
 import io.stackctl.compose.Template.Missing;
-import io.stackctl.compose.Template.Oddity;
 import io.stackctl.compose.Template.Replaced;
 import io.stackctl.compose.Template.Result;
+import io.stackctl.compose.Template.SuspiciousForm;
 import io.stackctl.compose.Template.Use;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,7 +61,12 @@ record NestedVariable(String name, String operator, String operand, int at, int 
                 List<Use> uses = new ArrayList<>();
                 uses.add(use(value));
                 inner.forEach(use -> uses.add(new Use(
-                        use.name(), use.set(), use.hasDefault(), use.oddity(), operandAt + use.at(), use.length())));
+                        use.name(),
+                        use.set(),
+                        use.hasDefault(),
+                        use.suspiciousForm(),
+                        operandAt + use.at(),
+                        use.length())));
                 List<Integer> places =
                         dropped.stream().map(place -> operandAt + place).toList();
                 yield new Replaced(text, uses, places);
@@ -70,7 +75,7 @@ record NestedVariable(String name, String operator, String operand, int at, int 
     }
 
     private Use use(Optional<String> value) {
-        Oddity oddity = operator.endsWith("+") ? Oddity.NONE : Oddity.NESTED;
-        return new Use(name, value.isPresent(), true, oddity, at, end - at);
+        SuspiciousForm suspiciousForm = operator.endsWith("+") ? SuspiciousForm.NONE : SuspiciousForm.NESTED;
+        return new Use(name, value.isPresent(), true, suspiciousForm, at, end - at);
     }
 }

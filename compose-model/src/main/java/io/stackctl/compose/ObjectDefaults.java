@@ -51,11 +51,11 @@ final class ObjectDefaults {
                                     key.name(),
                                     object.get("external").orElseThrow().span()));
         }
-        Yaml.Mapping made = object.without("external");
+        Yaml.Mapping created = object.without("external");
         boolean sourceless = Stream.of("file", "content", "environment", "driver")
-                .noneMatch(source -> made.entries().containsKey(source));
+                .noneMatch(source -> created.entries().containsKey(source));
         return FILE_SECTIONS.contains(section) && sourceless
-                ? made.with("file", Yaml.Scalar.text(directory, object.span()))
-                : made;
+                ? created.with("file", Yaml.Scalar.text(directory, object.span()))
+                : created;
     }
 }

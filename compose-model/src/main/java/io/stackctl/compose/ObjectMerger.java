@@ -20,7 +20,7 @@ final class ObjectMerger {
     private static final Set<String> SOURCES = Set.of("file", "content", "environment", "driver");
 
     /** Keys that apply only to objects that the stack creates. */
-    private static final Set<String> MAKING = Set.of("driver", "driver_opts", "enable_ipv6", "ipam", "internal");
+    private static final Set<String> CREATION_KEYS = Set.of("driver", "driver_opts", "enable_ipv6", "ipam", "internal");
 
     private final Diagnostics.Collector diagnostics;
 
@@ -43,14 +43,14 @@ final class ObjectMerger {
         if (has(over, "external") || (hasContent && hasSource(over))) {
             return over;
         }
-        Optional<Yaml.Entry> making = over.entries().values().stream()
-                .filter(entry -> MAKING.contains(entry.key().name()))
+        Optional<Yaml.Entry> creationKey = over.entries().values().stream()
+                .filter(entry -> CREATION_KEYS.contains(entry.key().name()))
                 .findFirst();
-        if (making.isPresent()) {
+        if (creationKey.isPresent()) {
             warn(
                     ValueReader.of(base).keySpan("external"),
                     "external",
-                    making.get(),
+                    creationKey.get(),
                     "this key means that the stack creates `" + key + "`");
             return over;
         }

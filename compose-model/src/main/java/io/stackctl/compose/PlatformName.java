@@ -5,17 +5,17 @@ import java.util.Optional;
 
 /** Parses platform names: {@code os/architecture}, or either part alone. A variant such as {@code v8} is ignored. */
 public final class PlatformName {
-    private static final String WORD = "[a-z0-9_.]+";
+    private static final String COMPONENT = "[a-z0-9_.]+";
 
     private PlatformName() {}
 
     public static Optional<Platform> parse(String text) {
-        if (text.matches(WORD)) {
+        if (text.matches(COMPONENT)) {
             boolean system = text.equals("linux") || text.equals("windows");
             return Optional.of(system ? new Platform(text, "") : new Platform("", text));
         }
         String[] parts = text.split("/", -1);
-        return text.matches(WORD + "/" + WORD + "(/" + WORD + ")?")
+        return text.matches(COMPONENT + "/" + COMPONENT + "(/" + COMPONENT + ")?")
                 ? Optional.of(new Platform(parts[0], parts[1]))
                 : Optional.empty();
     }

@@ -43,7 +43,7 @@ final class ProjectKeyEffects {
     }
 
     /** Reports one key of a service. Returns false if the key has the same effect as in a stack. */
-    boolean tell(ValueReader service, Yaml.Entry entry) {
+    boolean report(ValueReader service, Yaml.Entry entry) {
         String key = entry.key().name();
         Span span = entry.key().span();
         String value = Forms.given(entry.value());
@@ -57,7 +57,7 @@ final class ProjectKeyEffects {
             }
         } else if (IGNORED.containsKey(key)) {
             report(span, Code.IGNORED_KEY, "`" + key + "` has no effect in a cluster", IGNORED.getOrDefault(key, ""));
-        } else if (key.equals("network_mode") && !AccessBinder.honours(service, key)) {
+        } else if (key.equals("network_mode") && !AccessBinder.supports(service, key)) {
             report(
                     span,
                     Code.FORBIDDEN_KEY,
@@ -72,7 +72,7 @@ final class ProjectKeyEffects {
                     .allMatch(device -> DeviceRequestForm.isCdi(device)
                             || Devices.parse(device).isPresent());
         } else {
-            return SILENT.contains(key) || (KeyEffects.HONOURED.containsKey(key) && AccessBinder.honours(service, key));
+            return SILENT.contains(key) || (KeyEffects.HONORED.containsKey(key) && AccessBinder.supports(service, key));
         }
         return true;
     }

@@ -118,8 +118,8 @@ final class ScheduleForm {
         try {
             var _ = CronExpression.parse(cron);
             return Optional.empty();
-        } catch (IllegalArgumentException wrong) {
-            return Optional.of(String.valueOf(wrong.getMessage()));
+        } catch (IllegalArgumentException invalid) {
+            return Optional.of(String.valueOf(invalid.getMessage()));
         }
     }
 

@@ -26,13 +26,13 @@ final class SchemaCheck {
         VersionedSchema schema = VersionedSchema.of(version, reading);
         JsonNode view = JsonView.of(file, reading);
         SchemaMessages messages = new SchemaMessages(schema, version, file);
-        List<YamlPath> wrong = new ArrayList<>();
+        List<YamlPath> invalid = new ArrayList<>();
         for (Error error : schema.validate(view)) {
             YamlPath path = path(error);
             diagnostics.add(messages.diagnostic(error, path));
-            wrong.add(messages.wrongPart(error, path));
+            invalid.add(messages.invalidPart(error, path));
         }
-        return wrong.isEmpty() ? file : (Yaml.Mapping) Pruner.without(file, wrong);
+        return invalid.isEmpty() ? file : (Yaml.Mapping) Pruner.without(file, invalid);
     }
 
     private static YamlPath path(Error error) {

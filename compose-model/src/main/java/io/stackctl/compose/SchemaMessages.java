@@ -30,7 +30,7 @@ final class SchemaMessages {
     /** Cached by identity, because a file may have very many errors and comparing keys for equality is expensive. */
     private final IdentityHashMap<SchemaLocation, Keys> keys = new IdentityHashMap<>();
 
-    private final IdentityHashMap<JsonNode, String> words = new IdentityHashMap<>();
+    private final IdentityHashMap<JsonNode, String> descriptions = new IdentityHashMap<>();
 
     SchemaMessages(VersionedSchema schema, ComposeVersion version, Yaml.Mapping file) {
         this.schema = schema;
@@ -59,7 +59,7 @@ final class SchemaMessages {
             case "uniqueItems" -> duplicate(path, node);
             case "enum" ->
                 Diagnostic.at(node.span(), Code.INVALID_VALUE, "`" + name(path) + "` is not one of the allowed values")
-                        .withLabel("use " + words(error.getSchemaNode()));
+                        .withLabel("use " + describe(error.getSchemaNode()));
             case "minimum" ->
                 Diagnostic.at(node.span(), Code.INVALID_VALUE, "`" + name(path) + "` is too small")
                         .withLabel("use " + error.getSchemaNode().asString() + " or more");
@@ -69,7 +69,7 @@ final class SchemaMessages {
     }
 
     /** Returns the path to remove so that the rest of the tree is valid. */
-    YamlPath wrongPart(Error error, YamlPath path) {
+    YamlPath invalidPart(Error error, YamlPath path) {
         return error.getKeyword().equals("additionalProperties") ? path.child(error.getProperty()) : path;
     }
 
@@ -96,15 +96,15 @@ final class SchemaMessages {
     }
 
     private Diagnostic wrongType(Error error, YamlPath path, Yaml node) {
-        Diagnostic wrong = Diagnostic.at(
+        Diagnostic invalid = Diagnostic.at(
                 node.span(),
                 Code.WRONG_TYPE,
-                "`" + name(path) + "` must be " + words(error.getSchemaNode()) + ", not " + node.kind());
-        return remedy(error, node).map(wrong::withLabel).orElse(wrong);
+                "`" + name(path) + "` must be " + describe(error.getSchemaNode()) + ", not " + node.kind());
+        return remedy(error, node).map(invalid::withLabel).orElse(invalid);
     }
 
     private Optional<String> remedy(Error error, Yaml node) {
-        String types = " " + words(error.getSchemaNode()) + " ";
+        String types = " " + describe(error.getSchemaNode()) + " ";
         if (!(node instanceof Yaml.Scalar scalar)) {
             return Optional.empty();
         }
@@ -173,16 +173,19 @@ final class SchemaMessages {
     }
 
     /** Describes schema types, as in {@code a string or a list}, or enum values, as in {@code `a` or `b`}. */
-    private String words(JsonNode schemaNode) {
-        return words.computeIfAbsent(schemaNode, SchemaMessages::read);
+    private String describe(JsonNode schemaNode) {
+        return descriptions.computeIfAbsent(schemaNode, SchemaMessages::read);
     }
 
     private static String read(JsonNode schemaNode) {
         List<JsonNode> nodes = schemaNode.isArray() ? List.copyOf(schemaNode.values()) : List.of(schemaNode);
-        return nodes.stream().map(node -> word(node.asString())).distinct().collect(Collectors.joining(" or "));
+        return nodes.stream()
+                .map(node -> describeType(node.asString()))
+                .distinct()
+                .collect(Collectors.joining(" or "));
     }
 
-    private static String word(String type) {
+    private static String describeType(String type) {
         return switch (type) {
             case "string" -> "a string";
             case "number" -> "a number";

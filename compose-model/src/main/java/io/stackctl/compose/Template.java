@@ -44,9 +44,9 @@ final class Template {
      *
      * @param set whether the variable had a value
      * @param hasDefault whether the reference provides a default
-     * @param oddity the syntax quirk to warn about
+     * @param suspiciousForm the syntax quirk to warn about
      */
-    record Use(String name, boolean set, boolean hasDefault, Oddity oddity, int at, int length) {
+    record Use(String name, boolean set, boolean hasDefault, SuspiciousForm suspiciousForm, int at, int length) {
         /** Returns whether the variable is unset and has no default. */
         boolean isEmpty() {
             return !set && !hasDefault;
@@ -54,7 +54,7 @@ final class Template {
     }
 
     /** Ways to write a variable that are worth a warning. */
-    enum Oddity {
+    enum SuspiciousForm {
         NONE,
         /** An operator is used without braces. */
         BARE_OPERATOR,
@@ -76,7 +76,7 @@ final class Template {
     static List<Missing> withOthers(
             Missing first, String text, Function<String, Optional<String>> variables, Reading reading) {
         List<Missing> all = new ArrayList<>(List.of(first));
-        while (all.size() < Limits.ODDITIES_PER_VALUE) {
+        while (all.size() < Limits.WARNINGS_PER_VALUE) {
             int from = all.getLast().at() + all.getLast().length();
             if (!(replace(text.substring(from), variables, reading) instanceof Missing next)) {
                 break;
@@ -116,8 +116,8 @@ final class Template {
                         out.append(replaced.text());
                         uses.addAll(replaced.uses());
                     }
-                    case Malformed wrong -> {
-                        return wrong;
+                    case Malformed invalid -> {
+                        return invalid;
                     }
                     case Missing missing -> {
                         return missing;
@@ -145,10 +145,10 @@ final class Template {
                     substitution.name(),
                     value.isPresent(),
                     substitution.operator() != Operator.NONE,
-                    oddity(!written.get().braced(), substitution),
+                    suspiciousForm(!written.get().braced(), substitution),
                     dollar,
                     length);
-            if (use.oddity() != Oddity.NONE || (use.isEmpty() && unset.add(use.name()))) {
+            if (use.suspiciousForm() != SuspiciousForm.NONE || (use.isEmpty() && unset.add(use.name()))) {
                 uses.add(use);
             }
             out.append(substitution.value(value));
@@ -177,13 +177,13 @@ final class Template {
         return out.toString();
     }
 
-    private static Oddity oddity(boolean bare, Substitution substitution) {
+    private static SuspiciousForm suspiciousForm(boolean bare, Substitution substitution) {
         if (bare && substitution.operator() != Operator.NONE) {
-            return Oddity.BARE_OPERATOR;
+            return SuspiciousForm.BARE_OPERATOR;
         }
         boolean operatorInName =
                 substitution.name().indexOf(':') >= 0 || substitution.name().indexOf('?') >= 0;
-        return operatorInName ? Oddity.MISREAD_OPERATOR : Oddity.NONE;
+        return operatorInName ? SuspiciousForm.MISREAD_OPERATOR : SuspiciousForm.NONE;
     }
 
     private enum Operator {

@@ -19,9 +19,9 @@ final class VersionCheck {
             Diagnostic mismatch = Diagnostic.at(versionKey(other), Code.VERSION_MISMATCH, message)
                     .withLabel("this file has version " + other.version())
                     .withRelated(versionKey(first), "the first file has version " + first.version());
-            boolean unsaid = first.root().get("version").isEmpty()
+            boolean unspecified = first.root().get("version").isEmpty()
                     || other.root().get("version").isEmpty();
-            diagnostics.add(unsaid ? mismatch.withHelp("a file without `version` has version 3.13") : mismatch);
+            diagnostics.add(unspecified ? mismatch.withHelp("a file without `version` has version 3.13") : mismatch);
         }
     }
 

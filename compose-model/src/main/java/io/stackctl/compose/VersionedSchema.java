@@ -44,7 +44,7 @@ final class VersionedSchema {
 
     private record Key(ComposeVersion version, Reading reading) {}
 
-    private static final Map<Key, VersionedSchema> MADE = new ConcurrentHashMap<>();
+    private static final Map<Key, VersionedSchema> CACHE = new ConcurrentHashMap<>();
 
     /** Holds the bundled schema, which is never modified. */
     private static final class Whole {
@@ -66,10 +66,10 @@ final class VersionedSchema {
 
     /** Returns the schema for a version. Schemas are built lazily and cached, one for each version and reading. */
     static VersionedSchema of(ComposeVersion version, Reading reading) {
-        return MADE.computeIfAbsent(new Key(version, reading), VersionedSchema::make);
+        return CACHE.computeIfAbsent(new Key(version, reading), VersionedSchema::create);
     }
 
-    private static VersionedSchema make(Key version) {
+    private static VersionedSchema create(Key version) {
         Dialect dialect = dialect();
         SchemaRegistry registry = SchemaRegistry.withDefaultDialect(
                 dialect, builder -> builder.dialectRegistry(new BasicDialectRegistry(dialect)));

@@ -41,7 +41,7 @@ final class VolumesFrom {
         sharing.services
                 .entries()
                 .keySet()
-                .forEach(name -> sharing.sources(name).forEach(source -> sharing.lenders.add(lender(source))));
+                .forEach(name -> sharing.sources(name).forEach(source -> sharing.lenders.add(sourceService(source))));
         if (sharing.lenders.isEmpty()) {
             return file;
         }
@@ -56,8 +56,8 @@ final class VolumesFrom {
     private Yaml.Mapping rewrite(String name, Yaml.Mapping service) {
         Yaml.Mapping result = Trees.withItems(service.without(KEY), "volumes", mounts(name));
         for (Located<String> source : sources(name)) {
-            if (services.get(lender(source)).isPresent()) {
-                result = DependencyForm.withStarted(result, lender(source), source.span());
+            if (services.get(sourceService(source)).isPresent()) {
+                result = DependencyForm.withStarted(result, sourceService(source), source.span());
             }
         }
         return UniqueEntries.apply(result);
@@ -71,7 +71,7 @@ final class VolumesFrom {
         }
         resolving.add(name);
         Map<String, Yaml> byTarget = new LinkedHashMap<>();
-        sources(name).forEach(source -> borrowed(source).forEach(mount -> byTarget.put(target(mount), mount)));
+        sources(name).forEach(source -> mountsFrom(source).forEach(mount -> byTarget.put(target(mount), mount)));
         for (Yaml mount : ValueReader.of(Trees.child(services, name)).items("volumes")) {
             byTarget.put(target(mount), lenders.contains(name) ? named(name, (Yaml.Mapping) mount) : mount);
         }
@@ -81,25 +81,25 @@ final class VolumesFrom {
         return all;
     }
 
-    private List<Yaml> borrowed(Located<String> source) {
-        String lender = lender(source);
+    private List<Yaml> mountsFrom(Located<String> source) {
+        String sourceService = sourceService(source);
         if (source.value().startsWith("container:")) {
             return refuse(
                     source, Code.FORBIDDEN_KEY, "a task cannot use the volumes of a container outside the project");
         }
-        if (services.get(lender).isEmpty()) {
+        if (services.get(sourceService).isEmpty()) {
             return refuse(
                     source,
                     Code.UNDEFINED_REFERENCE,
-                    "`volumes_from` names service `" + lender + "`, which the file does not define");
+                    "`volumes_from` names service `" + sourceService + "`, which the file does not define");
         }
-        if (resolving.contains(lender) || resolving.size() > Limits.VOLUMES_FROM_DEPTH) {
+        if (resolving.contains(sourceService) || resolving.size() > Limits.VOLUMES_FROM_DEPTH) {
             return refuse(
                     source,
                     Code.CIRCULAR_REFERENCE,
                     "`volumes_from` forms a cycle, or a chain of more than " + Limits.VOLUMES_FROM_DEPTH + " services");
         }
-        List<Yaml.Mapping> shared = mounts(lender).stream()
+        List<Yaml.Mapping> shared = mounts(sourceService).stream()
                 .map(Yaml.Mapping.class::cast)
                 .filter(mount -> !ValueReader.of(mount).text("type").equals(Optional.of("tmpfs")))
                 .toList();
@@ -107,7 +107,7 @@ final class VolumesFrom {
             return refuse(
                     source,
                     Code.FORBIDDEN_KEY,
-                    "service `" + lender + "` lists no volumes, and those of its image cannot be shared");
+                    "service `" + sourceService + "` lists no volumes, and those of its image cannot be shared");
         }
         if (shared.size() > Limits.VOLUMES_FROM_MOUNTS) {
             return refuse(
@@ -136,7 +136,7 @@ final class VolumesFrom {
         return ValueReader.of(Trees.child(services, service)).locatedTexts(KEY);
     }
 
-    private static String lender(Located<String> source) {
+    private static String sourceService(Located<String> source) {
         return source.value().replaceFirst("^service:", "").split(":", 2)[0];
     }
 

@@ -106,7 +106,7 @@ final class ContainerExport {
                 warn.accept("unnamed and duplicate environment variables are omitted");
             }
         }
-        command.workingDirectory().ifPresent(folder -> body.put("working_dir", folder));
+        command.workingDirectory().ifPresent(directory -> body.put("working_dir", directory));
         command.user().ifPresent(user -> body.put("user", user));
         if (!command.groups().isEmpty()) {
             JsonFields.texts(body, "group_add", command.groups());

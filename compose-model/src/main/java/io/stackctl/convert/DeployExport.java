@@ -32,7 +32,7 @@ final class DeployExport {
         labels.remove(Scope.IMAGE_LABEL, ContainerExport.image(spec));
         JsonFields.pairs(export.body, "labels", labels);
         if (spec.endpointMode() != Defaults.ENDPOINT_MODE) {
-            export.body.put("endpoint_mode", word(spec.endpointMode()));
+            export.body.put("endpoint_mode", displayName(spec.endpointMode()));
         }
         export.rollout("update_config", spec.update());
         export.rollout("rollback_config", spec.rollback());
@@ -64,10 +64,10 @@ final class DeployExport {
         var all = body.putObject(key);
         all.put("parallelism", rollout.parallelism());
         all.put("delay", GoDurations.print(rollout.delay()));
-        all.put("failure_action", word(rollout.onFailure()));
+        all.put("failure_action", displayName(rollout.onFailure()));
         all.put("monitor", GoDurations.print(rollout.monitor()));
         all.put("max_failure_ratio", BigDecimal.valueOf(rollout.maxFailureRatio()));
-        all.put("order", word(rollout.order()));
+        all.put("order", displayName(rollout.order()));
     }
 
     private void device(DeviceRequest request) {
@@ -123,7 +123,7 @@ final class DeployExport {
             return;
         }
         var policy = body.putObject("restart_policy");
-        policy.put("condition", word(restart.condition()));
+        policy.put("condition", displayName(restart.condition()));
         policy.put("delay", GoDurations.print(restart.delay()));
         JsonFields.number(policy, "max_attempts", restart.maxAttempts());
         if (!restart.window().isZero()) {
@@ -146,7 +146,7 @@ final class DeployExport {
         }
     }
 
-    private static String word(Enum<?> constant) {
+    private static String displayName(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

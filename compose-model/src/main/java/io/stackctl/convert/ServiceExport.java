@@ -41,7 +41,7 @@ final class ServiceExport {
         if (!deploy.isEmpty()) {
             export.body.set("deploy", deploy);
         }
-        export.unsaid();
+        export.warnOfOmissions();
         return export.body;
     }
 
@@ -161,7 +161,7 @@ final class ServiceExport {
                                 }));
     }
 
-    private void unsaid() {
+    private void warnOfOmissions() {
         if (!spec.placement().platforms().isEmpty()) {
             warn("its platform constraints are omitted");
         }

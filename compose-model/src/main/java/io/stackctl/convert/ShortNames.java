@@ -12,7 +12,7 @@ record ShortNames(String stack) {
     }
 
     /** Writes {@code name} if the key alone would produce a different cluster name. */
-    void tell(ObjectNode body, String name) {
+    void putName(ObjectNode body, String name) {
         if (!(stack + "_" + of(name)).equals(name)) {
             body.put("name", name);
         }

@@ -115,7 +115,7 @@ public final class StackExport {
 
     private ObjectNode network(NetworkSpec network) {
         var body = JsonNodeFactory.instance.objectNode();
-        names.tell(body, network.name());
+        names.putName(body, network.name());
         if (!network.driver().equals(Defaults.NETWORK_DRIVER)) {
             body.put("driver", network.driver());
         }
@@ -177,7 +177,7 @@ public final class StackExport {
             }
             return body.put("external", true).put("name", name);
         }
-        names.tell(body, name);
+        names.putName(body, name);
         volume.driver().ifPresent(driver -> {
             JsonFields.text(body, "driver", driver.name());
             JsonFields.pairs(body, "driver_opts", driver.options());

@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /** Finds the known word closest to an unknown word, for "did you mean" hints. */
 public final class Suggestion {
-    private static final int LETTERS_PER_MISTAKE = 3;
+    private static final int LETTERS_PER_TYPO = 3;
 
     private Suggestion() {}
 
@@ -17,7 +17,7 @@ public final class Suggestion {
             return Optional.empty();
         }
         String lower = word.toLowerCase(Locale.ROOT);
-        int allowed = Math.max(1, word.length() / LETTERS_PER_MISTAKE);
+        int allowed = Math.max(1, word.length() / LETTERS_PER_TYPO);
         return candidates.stream()
                 .limit(Limits.SUGGESTION_CANDIDATES)
                 .filter(candidate -> !candidate.equals(word))

@@ -100,7 +100,7 @@ class ComposeCompatibilityTest {
             restart: unless-stopped                     | ANY        | true
             deploy: {restart_policy: {condition: any}}  | ANY        | true
             """)
-    void anAwaitedServiceIsNotRestartedAfterSuccessUnlessItSaysSo(
+    void anAwaitedServiceIsNotRestartedAfterSuccessUnlessItSpecifiesIt(
             String lines, Restart.Condition condition, boolean warned) {
         var result = read(web(AWAITED + lines));
 

@@ -72,7 +72,7 @@ class CompositionTest {
     }
 
     @Test
-    void aCircleOfServicesIsTold() {
+    void aCycleOfServicesIsReported() {
         assertThat(errors(Map.of("compose.yaml", """
                 services:
                   one: {image: a, extends: two}
@@ -81,7 +81,7 @@ class CompositionTest {
     }
 
     @Test
-    void aServiceThatIsNotThereIsToldWithTheNameThatWasMeant() {
+    void aServiceThatIsNotThereIsReportedWithTheNameThatWasMeant() {
         ComposeLoader.Shown loaded = load(Map.of("compose.yaml", """
                 services:
                   base: {image: a}
@@ -119,7 +119,7 @@ class CompositionTest {
     }
 
     @Test
-    void aCircleOfFilesIsTold() {
+    void aCycleOfFilesIsReported() {
         assertThat(errors(Map.of(
                         "compose.yaml", "include: [other.yaml]\nservices: {web: {image: b}}\n",
                         "other.yaml", "include: [compose.yaml]\n")))

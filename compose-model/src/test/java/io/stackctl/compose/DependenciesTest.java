@@ -38,7 +38,7 @@ class DependenciesTest {
     }
 
     @Test
-    void theyAreNotedAsHonouredAndWhatIsNotIsTold() {
+    void theyAreNotedAsHonoredAndWhatIsNotIsReported() {
         ComposeLoader.Loaded loaded = load(BOTH_FORMS, Reading.OURS);
 
         assertThat(loaded.diagnostics().notes())
@@ -81,7 +81,7 @@ class DependenciesTest {
     }
 
     @Test
-    void thePeerStartsAllAtOnce() {
+    void dockerStartsAllAtOnce() {
         String list = "services: {web: {image: web, depends_on: [db]}, db: {image: db}}";
 
         assertThat(dependencies(list, Reading.PEER, "web")).isEmpty();
@@ -91,7 +91,7 @@ class DependenciesTest {
     }
 
     @Test
-    void aServiceThatIsNotThereIsToldWithTheOneThatWasMeant() {
+    void aServiceThatIsNotThereIsReportedWithTheOneThatWasMeant() {
         Diagnostic warning = load("services: {web: {image: web, depends_on: [dbs]}, db: {image: db}}", Reading.OURS)
                 .diagnostics()
                 .warnings()
@@ -102,8 +102,8 @@ class DependenciesTest {
     }
 
     @Test
-    void eachStepOfACircleIsToldAndNoOther() {
-        List<String> told = load("""
+    void eachStepOfACycleIsReportedAndNoOther() {
+        List<String> reported = load("""
                         services:
                           a: {image: a, depends_on: [b, e]}
                           b: {image: b, depends_on: [c]}
@@ -114,7 +114,7 @@ class DependenciesTest {
                 .map(Diagnostic::message)
                 .toList();
 
-        assertThat(told)
+        assertThat(reported)
                 .containsExactly(
                         "services `a` and `b` depend on each other",
                         "services `b` and `c` depend on each other",

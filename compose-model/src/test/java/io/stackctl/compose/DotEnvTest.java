@@ -120,7 +120,7 @@ class DotEnvTest {
                 "A=${N?told}",
                 "A=${N:-${M?told}}"
             })
-    void aMistakeIsToldWithItsLineAndTheRestIsRead(String line) {
+    void anErrorIsReportedWithItsLineAndTheRestIsRead(String line) {
         DotEnv.Parsed parsed = parse(("X=1\n" + line).getBytes(StandardCharsets.UTF_8));
 
         assertThat(parsed.notes()).singleElement().satisfies(note -> {
@@ -141,7 +141,7 @@ class DotEnvTest {
     }
 
     @Test
-    void hostileFilesAreReadInTimeAndTheirMistakesAreFew() {
+    void hostileFilesAreReadInTimeAndTheirErrorsAreFew() {
         assertThat(parse("%\n".repeat(2_000_000).getBytes(StandardCharsets.UTF_8))
                         .notes())
                 .hasSizeLessThanOrEqualTo(100);

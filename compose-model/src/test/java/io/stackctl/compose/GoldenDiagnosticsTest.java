@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares each {@code case.yaml} with its {@code case.diagnostics}; {@code -Dgolden.update=true} regenerates them. */
 class GoldenDiagnosticsTest {
-    private static final Path FOLDER = Path.of("src", "test", "resources", "diagnostics");
+    private static final Path DIRECTORY = Path.of("src", "test", "resources", "diagnostics");
     private static final Environment ENVIRONMENT = Environment.of(Map.of("WORD", "three"));
 
     @ParameterizedTest
@@ -37,16 +37,16 @@ class GoldenDiagnosticsTest {
 
     @Test
     void everyGoldenFileHasItsCase() throws IOException {
-        try (Stream<Path> files = Files.list(FOLDER)) {
+        try (Stream<Path> files = Files.list(DIRECTORY)) {
             assertThat(files.filter(file -> file.toString().endsWith(".diagnostics")))
-                    .allSatisfy(golden -> assertThat(FOLDER.resolve(
+                    .allSatisfy(golden -> assertThat(DIRECTORY.resolve(
                                     golden.getFileName().toString().replace(".diagnostics", ".yaml")))
                             .exists());
         }
     }
 
     static List<Path> cases() throws IOException {
-        try (Stream<Path> files = Files.list(FOLDER)) {
+        try (Stream<Path> files = Files.list(DIRECTORY)) {
             return files.filter(file -> file.toString().endsWith(".yaml"))
                     .sorted()
                     .toList();

@@ -50,7 +50,7 @@ class HeldConnectionsTest {
     }
 
     @Test
-    void withoutItThePortSaysNothing() {
+    void withoutItThePortSendsNothing() {
         assertThat(times(stack(file("8000:80")))).containsExactly(Optional.empty());
     }
 

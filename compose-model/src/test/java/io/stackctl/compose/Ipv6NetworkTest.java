@@ -69,7 +69,7 @@ class Ipv6NetworkTest {
                     {enable_ipv6: true, ipam: {config: [{subnet: "fd00:1::/64", gateway: "fd00:1::1"}]}} | `fd00:1::1` has no effect
                     {enable_ipv6: true, ipam: {config: [{subnet: "fd00:1::/64"}, {subnet: "fd00:2::/64"}]}} | a second subnet has no effect
                     """)
-    void whatCannotBeIsSaidWhereItStands(String network, String message) {
+    void whatCannotBeIsReportedWhereItStands(String network, String message) {
         assertThat(load(file(network)).diagnostics().all())
                 .extracting(Diagnostic::message)
                 .singleElement()

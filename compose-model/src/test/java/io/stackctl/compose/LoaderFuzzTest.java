@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Replays what the fuzzer started from and what it found. */
 class LoaderFuzzTest {
-    private static final Path FOLDER = Path.of("src", "test", "resources", "fuzz");
+    private static final Path DIRECTORY = Path.of("src", "test", "resources", "fuzz");
 
     @ParameterizedTest
     @MethodSource("inputs")
@@ -19,7 +19,7 @@ class LoaderFuzzTest {
     }
 
     static List<Path> inputs() throws IOException {
-        try (Stream<Path> files = Files.list(FOLDER)) {
+        try (Stream<Path> files = Files.list(DIRECTORY)) {
             return files.sorted().toList();
         }
     }

@@ -61,7 +61,7 @@ class MergerTest {
     }
 
     @Test
-    void thePeerPutsALaterObjectInThePlaceOfAnEarlierOne() {
+    void dockerPutsALaterObjectInThePlaceOfAnEarlierOne() {
         ComposeLoader.Shown loaded =
                 load(Reading.PEER, file("volumes: {v: {driver_opts: {type: nfs}}}"), file("volumes: {v: {name: n}}"));
 
@@ -69,7 +69,7 @@ class MergerTest {
     }
 
     @Test
-    void aVolumeThatWasThereAndIsMadeAfterAllGivesAWarning() {
+    void aVolumeThatWasThereAndIsCreatedAfterAllGivesAWarning() {
         ComposeLoader.Shown loaded =
                 load(file("volumes: {v: {external: true}}"), file("volumes: {v: {driver: local}}"));
 
@@ -87,7 +87,7 @@ class MergerTest {
     }
 
     @Test
-    void aMistakeIsShownInTheFileThatMadeIt() {
+    void anErrorIsShownInTheFileThatCausedIt() {
         ComposeLoader.Shown loaded = load(service("tty: true"), service("tyy: true"));
 
         assertThat(loaded.diagnostics().errors())

@@ -82,7 +82,7 @@ class MutationTest {
                 file: ./token.txt
             """.lines().toList();
 
-    private int asked;
+    private int requested;
     private final List<String> missed = new ArrayList<>();
 
     @Test
@@ -151,7 +151,7 @@ class MutationTest {
     private void expectNear(int line, String mutated) {
         List<String> lines = new ArrayList<>(GOOD);
         lines.set(line, mutated);
-        asked++;
+        requested++;
         boolean found = load(lines).stream()
                 .flatMap(error -> error.span().stream())
                 .anyMatch(span -> span.line() == line + 1 || span.line() == line + 2);
@@ -177,7 +177,7 @@ class MutationTest {
     private void expect(int line, String mutated, String meant) {
         List<String> lines = new ArrayList<>(GOOD);
         lines.set(line, mutated);
-        asked++;
+        requested++;
         boolean found = load(lines).stream()
                 .filter(error -> error.span().map(Span::line).equals(Optional.of(line + 1)))
                 .anyMatch(error -> meant.isEmpty() || error.label().orElse("").contains("`" + meant + "`"));
@@ -187,8 +187,8 @@ class MutationTest {
     }
 
     private void enough() {
-        assertThat(asked).isPositive();
-        assertThat((double) (asked - missed.size()) / asked)
+        assertThat(requested).isPositive();
+        assertThat((double) (requested - missed.size()) / requested)
                 .as(missed.toString())
                 .isGreaterThanOrEqualTo(SHARE);
     }

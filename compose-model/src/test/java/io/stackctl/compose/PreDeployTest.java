@@ -23,7 +23,7 @@ class PreDeployTest {
     }
 
     @Test
-    void thePeerTakesNoNotice() {
+    void dockerTakesNoNotice() {
         assertThat(preDeploy(Reading.PEER, "line")).isEmpty();
     }
 

@@ -100,7 +100,7 @@ class ProjectMeaningTest {
                 "restart: on-failure|ON_FAILURE",
                 "deploy: {restart_policy: {delay: 1s}}|ANY"
             })
-    void aServiceRestartsOnlyIfTheFileSaysSo(String keys, Restart.Condition condition) {
+    void aServiceRestartsOnlyIfTheFileSpecifiesIt(String keys, Restart.Condition condition) {
         assertThat(project(web(keys)).service("web").restart().condition()).isEqualTo(condition);
     }
 

@@ -29,7 +29,7 @@ class ScheduleTest {
     }
 
     @Test
-    void thePeerTakesNoNotice() {
+    void dockerTakesNoNotice() {
         assertThat(schedule(Reading.PEER, "whole")).isEmpty();
     }
 

@@ -38,7 +38,7 @@ class SpecificationKeysTest {
     }
 
     @Test
-    void theReadingOfThePeerRefusesThem() {
+    void theReadingOfDockerRefusesThem() {
         for (String line : List.of("group_add: [audio]", "pull_policy: always", "depends_on: {db: {}}")) {
             assertThat(load("    " + line + "\n", Reading.PEER).diagnostics().hasErrors())
                     .as(line)
@@ -47,7 +47,7 @@ class SpecificationKeysTest {
     }
 
     @Test
-    void keysThatHaveNoEffectAreTold() {
+    void keysThatHaveNoEffectAreReported() {
         ComposeLoader.Loaded loaded = load("    pull_policy: daily\n    gpus: all\n    post_start: []\n", Reading.OURS);
 
         assertThat(loaded.diagnostics().warnings())
@@ -56,7 +56,7 @@ class SpecificationKeysTest {
     }
 
     @Test
-    void whatOneEngineCanHonourReachesTheContainer() {
+    void whatOneEngineCanHonorReachesTheContainer() {
         NodeAccess access = container("""
                     devices: [/dev/fuse, "/dev/ttyUSB0:/dev/tty0:rw", {source: /dev/kvm, permissions: r}]
                     device_cgroup_rules: [c 1:3 mr]
@@ -89,7 +89,7 @@ class SpecificationKeysTest {
     }
 
     @Test
-    void keysThatDockerIgnoresAndWeHonourAreNoted() {
+    void keysThatDockerIgnoresAndWeHonorAreNoted() {
         ComposeLoader.Loaded loaded = load(
                 "    privileged: true\n    pid: host\n    devices: [/dev/fuse]\n    shm_size: 64M\n", Reading.OURS);
 
@@ -104,7 +104,7 @@ class SpecificationKeysTest {
     }
 
     @Test
-    void valuesThatOneEngineCannotHonourAreTold() {
+    void valuesThatOneEngineCannotHonorAreReported() {
         ComposeLoader.Loaded loaded =
                 load("    pid: service:db\n    network_mode: bridge\n    devices: [vendor.com/gpu=0]\n", Reading.OURS);
 
@@ -149,7 +149,7 @@ class SpecificationKeysTest {
     }
 
     @Test
-    void twoWaysToSayALimitMustAgree() {
+    void twoWaysToSpecifyALimitMustAgree() {
         String deploy = "    deploy: {resources: {limits: {memory: 64M}}}\n";
 
         assertThat(load("    mem_limit: 64M\n" + deploy).diagnostics().all()).isEmpty();
@@ -217,7 +217,7 @@ class SpecificationKeysTest {
     }
 
     @Test
-    void theShortFormKeepsQuotesAndDollarsAsDockerDoesAndTellsOfTheQuotes() {
+    void theShortFormKeepsQuotesAndDollarsAsDockerDoesAndReportsTheQuotes() {
         Files files = MemoryFiles.of(Map.of(
                 "compose.yaml",
                 "services:\n  web:\n    image: nginx\n    env_file: raw.env\n",

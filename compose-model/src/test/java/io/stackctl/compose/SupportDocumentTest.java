@@ -44,7 +44,7 @@ class SupportDocumentTest {
     }
 
     @Test
-    void thePageSaysOfAKeyOfServicesWhatTheCodeDoes() throws IOException {
+    void thePageStatesForAKeyOfServicesWhatTheCodeDoes() throws IOException {
         rows().forEach((attribute, effect) -> {
             String key = attribute.substring(attribute.indexOf('.') + 1);
             if (attribute.startsWith("service.")) {

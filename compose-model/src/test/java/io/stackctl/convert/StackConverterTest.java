@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 class StackConverterTest {
     @Test
-    void aServiceThatSaysLittleGetsEveryDefault() {
+    void aServiceThatSpecifiesLittleGetsEveryDefault() {
         ServiceSpec web = service("services:\n  web:\n    image: nginx\n");
 
         assertThat(web.name()).isEqualTo("demo_web");

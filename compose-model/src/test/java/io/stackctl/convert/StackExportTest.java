@@ -128,7 +128,7 @@ class StackExportTest {
     }
 
     @Test
-    void aDigestStaysAndWithItWhatTheFileSaidBefore() {
+    void aDigestStaysAndWithItWhatTheFileSpecifiedBefore() {
         var before = stack("services:\n  web:\n    image: nginx:1.25\n");
         var service = before.services().getFirst();
         var image = "nginx:1.25@sha256:" + "0123456789abcdef".repeat(4);

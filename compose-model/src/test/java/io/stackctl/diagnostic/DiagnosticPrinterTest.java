@@ -33,7 +33,7 @@ class DiagnosticPrinterTest {
     }
 
     @Test
-    void theSameMistakeIsCountedOnceAndAllAreSortedByPlace() {
+    void theSameErrorIsCountedOnceAndAllAreSortedByPlace() {
         Diagnostic late = Diagnostic.at(SPAN, Code.UNKNOWN_KEY, "b");
         Diagnostic early = Diagnostic.at(Span.at(SOURCE, 1, 1), Code.IGNORED_KEY, "a");
 
@@ -72,11 +72,11 @@ class DiagnosticPrinterTest {
     }
 
     @Test
-    void colourAddsNothingButColour() {
+    void colorAddsNothingButColor() {
         Diagnostic diagnostic = Diagnostic.at(SPAN, Code.UNKNOWN_KEY, "m").withLabel("l");
 
-        String coloured = new DiagnosticPrinter(Palette.ANSI).print(diagnostic);
+        String colored = new DiagnosticPrinter(Palette.ANSI).print(diagnostic);
 
-        assertThat(coloured.replaceAll("\u001b\\[[0-9;]*m", "")).isEqualTo(printer.print(diagnostic));
+        assertThat(colored.replaceAll("\u001b\\[[0-9;]*m", "")).isEqualTo(printer.print(diagnostic));
     }
 }

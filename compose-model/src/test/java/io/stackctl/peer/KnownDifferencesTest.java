@@ -62,7 +62,7 @@ class KnownDifferencesTest {
 
     @ParameterizedTest
     @MethodSource("differences")
-    void anExampleIsReadBothWays(Difference one) {
+    void anExampleIsReadInBothDirections(Difference one) {
         assertThat(codes(one, Reading.PEER)).isEqualTo(new TreeSet<>(one.peers()));
         assertThat(codes(one, Reading.OURS)).isEqualTo(new TreeSet<>(one.ours()));
     }

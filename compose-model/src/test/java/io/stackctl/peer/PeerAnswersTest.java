@@ -39,38 +39,38 @@ class PeerAnswersTest {
 
     @ParameterizedTest
     @MethodSource("cases")
-    void configPrintsWhatThePeerPrints(PeerCase one) throws IOException {
+    void configPrintsWhatDockerPrints(PeerCase one) throws IOException {
         MemoryFiles files = MemoryFiles.of(PeerCase.texts());
         ComposeLoader.Shown shown = ComposeLoader.loadForDisplay(one.files(), ENVIRONMENT, files, true, Reading.PEER);
         Optional<JsonNode> ours = shown.tree().map(tree -> YAMLMapper.shared().readTree(ConfigPrinter.print(tree)));
 
-        assertThat(ours).isEqualTo(answer(one, "config"));
+        assertThat(ours).isEqualTo(respond(one, "config"));
         assertThat(shown.diagnostics().hasErrors()).isEqualTo(ours.isEmpty());
     }
 
     @ParameterizedTest
     @MethodSource("cases")
-    void convertPrintsTheRequestsThatThePeerSends(PeerCase one) throws IOException {
+    void convertPrintsTheRequestsThatDockerSends(PeerCase one) throws IOException {
         MemoryFiles files = MemoryFiles.of(PeerCase.texts());
         ComposeLoader.Loaded loaded = ComposeLoader.load(one.files(), ENVIRONMENT, files, Reading.PEER);
         Optional<JsonNode> ours = loaded.file().flatMap(file -> requests(file, files));
 
         assertThat(ours.map(PeerAnswersTest::dense))
-                .isEqualTo(answer(one, "requests").map(PeerAnswersTest::dense));
+                .isEqualTo(respond(one, "requests").map(PeerAnswersTest::dense));
     }
 
     @ParameterizedTest
     @MethodSource("cases")
-    void whatThePeerDeploysHasNoErrorInOurOwnReading(PeerCase one) throws IOException {
+    void whatDockerDeploysHasNoErrorInOurOwnReading(PeerCase one) throws IOException {
         MemoryFiles files = MemoryFiles.of(PeerCase.texts());
         ComposeLoader.Loaded loaded = ComposeLoader.load(one.files(), ENVIRONMENT, files, Reading.OURS);
-        if (answer(one, "requests").isPresent()) {
+        if (respond(one, "requests").isPresent()) {
             assertThat(loaded.diagnostics().hasErrors()).isEqualTo(REFUSED_BY_A_MANAGER.contains(one.name()));
         }
     }
 
     @Test
-    void everyAnswerBelongsToACase() throws IOException {
+    void everyResponseBelongsToACase() throws IOException {
         assertThat(answers().propertyNames())
                 .containsExactlyInAnyOrderElementsOf(
                         cases().stream().map(PeerCase::name).toList());
@@ -89,7 +89,7 @@ class PeerAnswersTest {
         return JsonMapper.shared().readTree(PeerCase.ANSWERS);
     }
 
-    private static Optional<JsonNode> answer(PeerCase one, String kind) {
+    private static Optional<JsonNode> respond(PeerCase one, String kind) {
         return Optional.ofNullable(answers().path(one.name()).get(kind));
     }
 

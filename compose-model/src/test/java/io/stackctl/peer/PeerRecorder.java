@@ -20,39 +20,39 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
  */
 final class PeerRecorder {
     private final String docker;
-    private final Path folder;
+    private final Path directory;
     private final StandInEngine engine;
 
-    private PeerRecorder(String docker, Path folder, StandInEngine engine) {
+    private PeerRecorder(String docker, Path directory, StandInEngine engine) {
         this.docker = docker;
-        this.folder = folder;
+        this.directory = directory;
         this.engine = engine;
     }
 
     public static void main(String[] arguments) throws IOException, InterruptedException {
-        Path folder = Files.createTempDirectory("peer").toRealPath();
+        Path directory = Files.createTempDirectory("peer").toRealPath();
         try (StandInEngine engine = StandInEngine.start()) {
             for (Map.Entry<String, String> file : PeerCase.texts().entrySet()) {
-                Files.writeString(folder.resolve(file.getKey()), file.getValue());
+                Files.writeString(directory.resolve(file.getKey()), file.getValue());
             }
-            PeerRecorder recorder = new PeerRecorder(arguments[0], folder, engine);
-            ObjectNode answers = JsonNodeFactory.instance.objectNode();
+            PeerRecorder recorder = new PeerRecorder(arguments[0], directory, engine);
+            ObjectNode responses = JsonNodeFactory.instance.objectNode();
             for (PeerCase one : PeerCase.all()) {
-                answers.set(one.name(), recorder.ask(one));
+                responses.set(one.name(), recorder.query(one));
             }
-            String text = JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(answers);
-            Files.writeString(PeerCase.ANSWERS, text.replace(folder.toString(), PeerCase.DIRECTORY) + "\n");
+            String text = JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(responses);
+            Files.writeString(PeerCase.ANSWERS, text.replace(directory.toString(), PeerCase.DIRECTORY) + "\n");
         }
     }
 
-    private ObjectNode ask(PeerCase one) throws IOException, InterruptedException {
-        ObjectNode answer = JsonNodeFactory.instance.objectNode();
+    private ObjectNode query(PeerCase one) throws IOException, InterruptedException {
+        ObjectNode response = JsonNodeFactory.instance.objectNode();
         run(one, "config")
-                .ifPresent(text -> answer.set("config", YAMLMapper.shared().readTree(text)));
+                .ifPresent(text -> response.set("config", YAMLMapper.shared().readTree(text)));
         Optional<String> deployed = run(one, "deploy", "--detach=true", "--resolve-image", "never");
         ArrayNode requests = engine.takeRequests();
-        deployed.ifPresent(_ -> answer.set("requests", requests));
-        return answer;
+        deployed.ifPresent(_ -> response.set("requests", requests));
+        return response;
     }
 
     /** What it printed, or nothing if it refused. */
@@ -65,7 +65,7 @@ final class PeerRecorder {
             words.add(PeerCase.STACK);
         }
         ProcessBuilder builder =
-                new ProcessBuilder(words).directory(folder.toFile()).redirectError(ProcessBuilder.Redirect.DISCARD);
+                new ProcessBuilder(words).directory(directory.toFile()).redirectError(ProcessBuilder.Redirect.DISCARD);
         builder.environment().clear();
         builder.environment().putAll(PeerCase.ENVIRONMENT);
         builder.environment().put("DOCKER_HOST", engine.host());

@@ -33,7 +33,7 @@ final class StandInEngine implements AutoCloseable {
     static StandInEngine start() throws IOException {
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         StandInEngine engine = new StandInEngine(server);
-        server.createContext("/", engine::answer);
+        server.createContext("/", engine::respond);
         server.start();
         return engine;
     }
@@ -59,20 +59,21 @@ final class StandInEngine implements AutoCloseable {
         server.stop(0);
     }
 
-    private void answer(HttpExchange exchange) throws IOException {
+    private void respond(HttpExchange exchange) throws IOException {
         String path = exchange.getRequestURI().getPath().replaceFirst("^/v1\\.[0-9]+", "");
         JsonNode body = JsonMapper.shared().readTree(exchange.getRequestBody().readAllBytes());
         int status = 200;
-        String answer;
+        String response;
         if (exchange.getRequestMethod().equals("POST")) {
             keep(path, body);
             status = 201;
-            answer = "{\"ID\": \"made\", \"Id\": \"made\"}";
+            response = "{\"ID\": \"made\", \"Id\": \"made\"}";
         } else {
-            answer = known(path, String.valueOf(exchange.getRequestURI().getRawQuery()));
-            status = answer.isEmpty() ? 404 : 200;
+            response = known(path, String.valueOf(exchange.getRequestURI().getRawQuery()));
+            status = response.isEmpty() ? 404 : 200;
         }
-        byte[] bytes = (answer.isEmpty() ? "{\"message\": \"not found\"}" : answer).getBytes(StandardCharsets.UTF_8);
+        byte[] bytes =
+                (response.isEmpty() ? "{\"message\": \"not found\"}" : response).getBytes(StandardCharsets.UTF_8);
         exchange.getResponseHeaders().add("Content-Type", "application/json");
         exchange.getResponseHeaders().add("Api-Version", VERSION);
         boolean head = exchange.getRequestMethod().equals("HEAD");

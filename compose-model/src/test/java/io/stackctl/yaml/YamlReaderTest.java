@@ -63,7 +63,7 @@ class YamlReaderTest {
                 "%YAML 1.3\\n---\\na: 1 | SYNTAX | 1:1",
                 "a: 1\\n---\\nb: 2 | EXTRA_DOCUMENT | 2:1",
             })
-    void aMistakeHasAKindAndAPlace(String text, YamlProblem.Kind kind, String place) {
+    void anErrorHasAKindAndAPlace(String text, YamlProblem.Kind kind, String place) {
         YamlReader.Document document = read(text.translateEscapes());
 
         assertThat(document.problems())
@@ -73,7 +73,7 @@ class YamlReaderTest {
     }
 
     @Test
-    void allMistakesOfAWellFormedTextAreReported() {
+    void allErrorsOfAWellFormedTextAreReported() {
         assertThat(read("a: 1\na: 2\n3: x\nb: *c\n").problems()).hasSize(3);
     }
 

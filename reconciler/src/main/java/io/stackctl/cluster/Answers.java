@@ -52,20 +52,20 @@ public final class Answers {
      * Returns a copy with the given requests, all executed at one revision. A request that is already present keeps
      * only the new result.
      */
-    public Answers with(List<RequestId> requests, Answered answered) {
+    public Answers with(List<RequestId> requests, Answered result) {
         if (requests.isEmpty()) {
             return this;
         }
         var all = byRequest;
         for (var request : requests) {
-            all = all.with(request, answered);
+            all = all.with(request, result);
         }
         if (all.size() < size() + requests.size()) {
-            return withoutAny(requests).with(List.copyOf(new LinkedHashSet<>(requests)), answered);
+            return withoutAny(requests).with(List.copyOf(new LinkedHashSet<>(requests)), result);
         }
-        var together = new ArrayList<>(byRevision.get(answered.revision()).orElse(List.of()));
+        var together = new ArrayList<>(byRevision.get(result.revision()).orElse(List.of()));
         together.addAll(requests);
-        return new Answers(all, byRevision.with(answered.revision(), List.copyOf(together)));
+        return new Answers(all, byRevision.with(result.revision(), List.copyOf(together)));
     }
 
     private Answers withoutAny(List<RequestId> requests) {
@@ -94,11 +94,11 @@ public final class Answers {
     }
 
     private Answers without(RequestId request) {
-        var answered = byRequest.get(request);
-        if (answered.isEmpty()) {
+        var result = byRequest.get(request);
+        if (result.isEmpty()) {
             return this;
         }
-        var revision = answered.get().revision();
+        var revision = result.get().revision();
         var rest = byRevision.get(revision).orElseThrow().stream()
                 .filter(other -> !other.equals(request))
                 .toList();

@@ -149,8 +149,8 @@ public record ClusterState(
         }
         var next = revision.next();
         var state = with(transaction.changes());
-        var answers = state.requests.with(transaction.answers(), new Answered(next, transaction.at()));
-        return new Applied.Ok(state.at(next, transaction.at(), answers));
+        var results = state.requests.with(transaction.answers(), new Answered(next, transaction.at()));
+        return new Applied.Ok(state.at(next, transaction.at(), results));
     }
 
     /** Returns this state with the changes applied, at the same revision. Used for drafts and snapshots. */
@@ -185,8 +185,7 @@ public record ClusterState(
             case Change.RemoveConfig(var id) -> contents(secrets, configs.without(id));
             case Change.PutLogins(var given) -> logins(logins.with(given.service(), given));
             case Change.RemoveLogins(var id) -> logins(logins.without(id));
-            case Change.PutAnswer(var request, var answered) ->
-                at(revision, at, requests.with(List.of(request), answered));
+            case Change.PutAnswer(var request, var result) -> at(revision, at, requests.with(List.of(request), result));
             case Change.RemoveAnswers(var through) -> at(revision, at, requests.after(through));
             case Change.PutQuarantine(var quarantine) ->
                 quarantines(quarantines.with(quarantine.workload(), quarantine));
@@ -251,11 +250,11 @@ public record ClusterState(
         return at(restored, time, requests);
     }
 
-    private ClusterState at(Revision revised, Instant time, Answers answers) {
+    private ClusterState at(Revision revised, Instant time, Answers results) {
         return copy(copy -> {
             copy.revision = revised;
             copy.at = time;
-            copy.requests = answers;
+            copy.requests = results;
         });
     }
 

@@ -25,8 +25,8 @@ public enum Lag {
     }
 
     public static Lag of(Node node) {
-        var said = node.status().message();
-        return said.equals(BEHIND.message) ? BEHIND : said.equals(AWAITED.message) ? AWAITED : NONE;
+        var message = node.status().message();
+        return message.equals(BEHIND.message) ? BEHIND : message.equals(AWAITED.message) ? AWAITED : NONE;
     }
 
     /**

@@ -35,16 +35,16 @@ public record NodesNamed(String name, List<Node> all) {
         return all.size() < 2
                 ? Optional.empty()
                 : Optional.of("node " + name + " is ambiguous (" + all.size() + " matches found): "
-                        + all.stream().map(NodesNamed::words).collect(Collectors.joining(", "))
+                        + all.stream().map(NodesNamed::describe).collect(Collectors.joining(", "))
                         + "; specify the node by its ID");
     }
 
-    private static String words(Node node) {
+    private static String describe(Node node) {
         return node.id() + " (" + node.description().hostname() + ", " + lower(node.role()) + ", "
                 + lower(node.status().state()) + ")";
     }
 
-    private static String lower(Enum<?> word) {
-        return word.name().toLowerCase(Locale.ROOT);
+    private static String lower(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT);
     }
 }

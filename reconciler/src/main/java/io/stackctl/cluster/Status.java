@@ -167,11 +167,11 @@ public record Status(
     }
 
     /** Returns a copy in a later phase, keeping the container details. */
-    public Status moved(Phase later, Instant when, String words) {
+    public Status moved(Phase later, Instant when, String text) {
         return new Status(
                 later,
                 when,
-                words,
+                text,
                 error,
                 exitCode,
                 container,

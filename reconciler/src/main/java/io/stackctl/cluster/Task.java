@@ -214,13 +214,13 @@ public record Task(
         if (!alive() || report.phase().compareTo(status.phase()) < 0) {
             return Optional.empty();
         }
-        var heard = status.then(report);
-        return heard.equals(status.at(heard.at())) ? Optional.empty() : Optional.of(reporting(heard));
+        var reported = status.then(report);
+        return reported.equals(status.at(reported.at())) ? Optional.empty() : Optional.of(reporting(reported));
     }
 
     /** Returns a copy that may start only after the given predecessor has ended. */
-    public Task following(TaskId forerunner) {
-        return copy(copy -> copy.after = Optional.of(forerunner));
+    public Task following(TaskId predecessor) {
+        return copy(copy -> copy.after = Optional.of(predecessor));
     }
 
     /** Returns a copy with the given earliest start time. */

@@ -24,8 +24,8 @@ public record Transaction(
     public record Origin(String caller, int first, int count) {}
 
     /** A transaction without callers. */
-    public Transaction(Revision basedOn, Instant at, String reason, List<RequestId> answers, List<Change> changes) {
-        this(basedOn, at, reason, answers, changes, List.of());
+    public Transaction(Revision basedOn, Instant at, String reason, List<RequestId> requestIds, List<Change> changes) {
+        this(basedOn, at, reason, requestIds, changes, List.of());
     }
 
     public Transaction {

@@ -38,7 +38,7 @@ public final class ClusterEvents {
 
     public static List<ClusterEvent> of(ClusterState before, ClusterState after, Instant at, List<Change> changes) {
         var events = new ClusterEvents(before, after, at);
-        changes.forEach(events::look);
+        changes.forEach(events::detect);
         return List.copyOf(events.events);
     }
 
@@ -47,12 +47,12 @@ public final class ClusterEvents {
         var events = new ClusterEvents(before, after, transaction.at());
         for (int i = 0; i < transaction.changes().size(); i++) {
             events.caller = transaction.caller(i);
-            events.look(transaction.changes().get(i));
+            events.detect(transaction.changes().get(i));
         }
         return List.copyOf(events.events);
     }
 
-    private void look(Change change) {
+    private void detect(Change change) {
         switch (change) {
             case Change.PutNode(var node) -> node(node.id());
             case Change.RemoveNode(var id) -> node(id);
@@ -62,11 +62,11 @@ public final class ClusterEvents {
             case Change.RemoveService(var id) -> service(id);
             case Change.PutTask(var task) -> {
                 if (first("task", task.id().value())) {
-                    TaskEvents.look(this, task.key());
+                    TaskEvents.detect(this, task.key());
                 }
             }
             case Change.PutNetwork(var network) ->
-                made(
+                created(
                         Kind.NETWORK,
                         network.id().value(),
                         network.name(),
@@ -77,7 +77,7 @@ public final class ClusterEvents {
                         .get(id)
                         .ifPresent(it -> removed(Kind.NETWORK, id.value(), it.name(), OwningStack.of(before, it)));
             case Change.PutSecret(var secret) ->
-                made(
+                created(
                         Kind.SECRET,
                         secret.id().value(),
                         secret.name(),
@@ -88,7 +88,7 @@ public final class ClusterEvents {
                         .get(id)
                         .ifPresent(it -> removed(Kind.SECRET, id.value(), it.name(), OwningStack.of(before, it)));
             case Change.PutConfig(var config) ->
-                made(
+                created(
                         Kind.CONFIG,
                         config.id().value(),
                         config.name(),
@@ -153,7 +153,7 @@ public final class ClusterEvents {
     /** The stack, service and node that an event relates to. Each is an empty string if it does not apply. */
     record Place(String stack, String service, String node) {}
 
-    private void made(Kind type, String id, String name, String stack, boolean was) {
+    private void created(Kind type, String id, String name, String stack, boolean was) {
         if (!was && first(type.name(), id)) {
             add(type, "create", id, name, new Place(stack, "", ""), "");
         }
@@ -168,12 +168,12 @@ public final class ClusterEvents {
         var is = after.quarantines().get(workload);
         if (!was.equals(is) && first("quarantine " + workload.kind(), workload.key())) {
             is.ifPresentOrElse(
-                    begun -> tell(begun, "quarantine", begun.reason()),
-                    () -> was.ifPresent(lifted -> tell(lifted, "unquarantine", "")));
+                    started -> emit(started, "quarantine", started.reason()),
+                    () -> was.ifPresent(lifted -> emit(lifted, "unquarantine", "")));
         }
     }
 
-    private void tell(Quarantine quarantine, String action, String message) {
+    private void emit(Quarantine quarantine, String action, String message) {
         var name = quarantine.name();
         switch (quarantine.workload()) {
             case Workload.OfStack(var id) ->
@@ -185,13 +185,13 @@ public final class ClusterEvents {
 
     private void stack(StackId id) {
         if (first("stack", id.value())) {
-            StackEvents.look(this, id);
+            StackEvents.detect(this, id);
         }
     }
 
     private void service(ServiceId id) {
         if (first("service", id.value())) {
-            ServiceEvents.look(this, id);
+            ServiceEvents.detect(this, id);
         }
     }
 
@@ -202,44 +202,47 @@ public final class ClusterEvents {
         var was = before.nodes().get(id);
         var is = after.nodes().get(id);
         if (is.isEmpty()) {
-            was.ifPresent(gone -> tell(gone, "remove", ""));
+            was.ifPresent(gone -> emit(gone, "remove", ""));
             return;
         }
         var node = is.get();
         if (was.isEmpty()) {
-            tell(node, "join", "as " + word(node.role()));
+            emit(node, "join", "as " + lowerCase(node.role()));
             return;
         }
         var old = was.get();
         if (old.status().state() != node.status().state()) {
-            tell(node, word(node.status().state()), Lag.statusMessage(node));
+            emit(node, lowerCase(node.status().state()), Lag.statusMessage(node));
         } else if (Lag.of(old) != Lag.of(node)) {
-            var said = Lag.statusMessage(node);
-            tell(node, "update", said.isEmpty() ? "back in sync" : said);
+            var message = Lag.statusMessage(node);
+            emit(node, "update", message.isEmpty() ? "back in sync" : message);
         }
         if (old.role() != node.role()) {
-            tell(node, "update", "role " + word(old.role()) + " -> " + word(node.role()));
+            emit(node, "update", "role " + lowerCase(old.role()) + " -> " + lowerCase(node.role()));
         }
         if (old.availability() != node.availability()) {
-            tell(node, "update", "availability " + word(old.availability()) + " -> " + word(node.availability()));
+            emit(
+                    node,
+                    "update",
+                    "availability " + lowerCase(old.availability()) + " -> " + lowerCase(node.availability()));
         }
         if (!old.labels().equals(node.labels())) {
-            tell(node, "update", "labels");
+            emit(node, "update", "labels");
         }
         old.conditions().stream()
                 .filter(condition -> !node.has(condition.kind()))
-                .forEach(ended -> tell(node, "condition-cleared", ended.kind().label()));
+                .forEach(ended -> emit(node, "condition-cleared", ended.kind().label()));
         node.conditions().stream()
                 .filter(condition -> !old.has(condition.kind()))
-                .forEach(begun -> tell(node, "condition", begun.text()));
+                .forEach(started -> emit(node, "condition", started.text()));
     }
 
-    private void tell(Node node, String action, String message) {
+    private void emit(Node node, String action, String message) {
         var name = node.description().hostname();
         add(Kind.NODE, action, node.id().value(), name, new Place("", "", name), message);
     }
 
-    static String word(Enum<?> constant) {
+    static String lowerCase(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT);
     }
 

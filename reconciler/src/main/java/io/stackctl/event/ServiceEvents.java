@@ -15,25 +15,25 @@ import java.util.ArrayList;
 final class ServiceEvents {
     private ServiceEvents() {}
 
-    static void look(ClusterEvents events, ServiceId id) {
+    static void detect(ClusterEvents events, ServiceId id) {
         var was = events.before().services().get(id);
         var is = events.after().services().get(id);
         if (is.isEmpty()) {
-            was.ifPresent(gone -> tell(events, events.before(), gone, "remove", ""));
+            was.ifPresent(gone -> emit(events, events.before(), gone, "remove", ""));
             return;
         }
         var service = is.get();
         var spec = events.after().spec(service);
         if (was.isEmpty()) {
-            tell(events, events.after(), service, "create", spec.container().image());
+            emit(events, events.after(), service, "create", spec.container().image());
             return;
         }
         var old = was.get();
         if (service.removing() && !old.removing()) {
-            tell(events, events.after(), service, "removing", "");
+            emit(events, events.after(), service, "removing", "");
         }
         if (!old.version().equals(service.version())) {
-            tell(
+            emit(
                     events,
                     events.after(),
                     service,
@@ -41,7 +41,7 @@ final class ServiceEvents {
                     changes(events.before().spec(old), spec));
         }
         if (old.stopped() != service.stopped()) {
-            tell(events, events.after(), service, service.stopped() ? "stop" : "start", "");
+            emit(events, events.after(), service, service.stopped() ? "stop" : "start", "");
         }
         if (!old.progress().equals(service.progress())) {
             rollout(events, service);
@@ -50,11 +50,11 @@ final class ServiceEvents {
 
     private static void rollout(ClusterEvents events, Service service) {
         switch (service.progress()) {
-            case Progress.Paused paused -> tell(events, events.after(), service, "paused", paused.why());
-            case Progress.RolledBack back -> tell(events, events.after(), service, "rolled-back", back.why());
+            case Progress.Paused paused -> emit(events, events.after(), service, "paused", paused.why());
+            case Progress.RolledBack back -> emit(events, events.after(), service, "rolled-back", back.why());
             case Progress.Rolling rolling ->
-                rolling.why().ifPresent(why -> tell(events, events.after(), service, "rollback", why));
-            case Progress.Settled _ -> tell(events, events.after(), service, "settled", "");
+                rolling.why().ifPresent(why -> emit(events, events.after(), service, "rollback", why));
+            case Progress.Settled _ -> emit(events, events.after(), service, "settled", "");
         }
     }
 
@@ -73,7 +73,7 @@ final class ServiceEvents {
         return String.join(", ", changes);
     }
 
-    private static void tell(ClusterEvents events, ClusterState state, Service service, String action, String message) {
+    private static void emit(ClusterEvents events, ClusterState state, Service service, String action, String message) {
         var place = new Place(OwningStack.of(state, service), service.name(), "");
         events.add(Kind.SERVICE, action, service.id().value(), service.name(), place, message);
     }

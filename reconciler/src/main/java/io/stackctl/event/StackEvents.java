@@ -10,16 +10,16 @@ import io.stackctl.event.ClusterEvents.Place;
 final class StackEvents {
     private StackEvents() {}
 
-    static void look(ClusterEvents events, StackId id) {
+    static void detect(ClusterEvents events, StackId id) {
         var was = events.before().stacks().get(id);
         var is = events.after().stacks().get(id);
         if (is.isEmpty()) {
-            was.ifPresent(gone -> tell(events, gone, "remove", "including all of its resources"));
+            was.ifPresent(gone -> emit(events, gone, "remove", "including all of its resources"));
             return;
         }
         var stack = is.get();
         if (stack.removing() && !was.map(Stack::removing).orElse(false)) {
-            tell(events, stack, "removing", "");
+            emit(events, stack, "removing", "");
         }
         if (stack.current().isEmpty()) {
             return;
@@ -33,16 +33,16 @@ final class StackEvents {
                     .filter(before -> stack.revisions().stream()
                             .anyMatch(now ->
                                     now.number() == before.number() && now.result() == StackRevision.Result.FAILED))
-                    .ifPresent(failed -> tell(
+                    .ifPresent(failed -> emit(
                             events,
                             stack,
-                            ClusterEvents.word(StackRevision.Result.FAILED),
+                            ClusterEvents.lowerCase(StackRevision.Result.FAILED),
                             "revision " + failed.number()));
-            tell(events, stack, "deploy", deployed(revision));
+            emit(events, stack, "deploy", deployed(revision));
         }
         boolean ended = old.isEmpty() || old.get().result() != revision.result();
         if (ended && revision.result() != StackRevision.Result.ROLLING) {
-            tell(events, stack, ClusterEvents.word(revision.result()), "revision " + revision.number());
+            emit(events, stack, ClusterEvents.lowerCase(revision.result()), "revision " + revision.number());
         }
     }
 
@@ -54,7 +54,7 @@ final class StackEvents {
                 + (revision.message().isEmpty() ? "" : ": " + revision.message());
     }
 
-    private static void tell(ClusterEvents events, Stack stack, String action, String message) {
+    private static void emit(ClusterEvents events, Stack stack, String action, String message) {
         events.add(Kind.STACK, action, stack.id().value(), stack.name(), new Place(stack.name(), "", ""), message);
     }
 }

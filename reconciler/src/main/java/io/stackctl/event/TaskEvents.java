@@ -11,12 +11,12 @@ import io.stackctl.event.ClusterEvents.Place;
 final class TaskEvents {
     private TaskEvents() {}
 
-    static void look(ClusterEvents events, TaskKey key) {
+    static void detect(ClusterEvents events, TaskKey key) {
         var was = events.before().tasks().get(key).map(Task::phase).orElse(Phase.NEW);
         var is = events.after().tasks().get(key);
         var wait = is.flatMap(Task::volumeWait);
         if (wait.isPresent() && !wait.equals(events.before().tasks().get(key).flatMap(Task::volumeWait))) {
-            tell(events, is.orElseThrow(), "waiting", wait.get());
+            emit(events, is.orElseThrow(), "waiting", wait.get());
         }
         if (is.isEmpty()
                 || is.get().phase() == was
@@ -25,15 +25,15 @@ final class TaskEvents {
         }
         var task = is.get();
         var node = ClusterEvents.hostname(events.after(), task.node());
-        tell(events, task, ClusterEvents.word(task.phase()), message(task, node));
+        emit(events, task, ClusterEvents.lowerCase(task.phase()), message(task, node));
     }
 
     /** Records that a user accessed the task's container. */
     static void used(ClusterEvents events, TaskKey key, String use, String user) {
-        events.after().tasks().get(key).ifPresent(task -> tell(events, task, use, user));
+        events.after().tasks().get(key).ifPresent(task -> emit(events, task, use, user));
     }
 
-    private static void tell(ClusterEvents events, Task task, String action, String message) {
+    private static void emit(ClusterEvents events, Task task, String action, String message) {
         events.after().services().get(task.service()).ifPresent(service -> {
             var node = ClusterEvents.hostname(events.after(), task.node());
             var place = new Place(OwningStack.of(events.after(), service), service.name(), node);

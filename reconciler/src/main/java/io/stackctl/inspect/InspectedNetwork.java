@@ -80,8 +80,8 @@ public record InspectedNetwork(
                 .object("Driver", new Fields().text("Name", "default"))
                 .put("Configs", pools("Range"));
         // The cluster allocates the VXLAN ID, so it is not part of the spec.
-        var asked = new TreeMap<>(options);
-        asked.remove(NetworkDetails.NUMBERS);
+        var requested = new TreeMap<>(options);
+        requested.remove(NetworkDetails.NUMBERS);
         return new Fields()
                 .text("ID", id)
                 .object("Version", new Fields().put("Index", Value.of(1)))
@@ -92,7 +92,7 @@ public record InspectedNetwork(
                         new Fields()
                                 .text("Name", name)
                                 .put("Labels", Value.of(labels))
-                                .object("DriverConfiguration", driver(asked))
+                                .object("DriverConfiguration", driver(requested))
                                 .flag("Internal", internal)
                                 .flag("IPv6Enabled", ipv6.isPresent())
                                 .flag("Attachable", attachable)

@@ -53,10 +53,10 @@ public final class NetworkDetails {
     }
 
     private static InspectedNetwork.Addresses addresses(Subnet subnet, NetworkSpec spec, Optional<Ipv4Address> local) {
-        var asked = spec.pools().stream().findFirst();
+        var requested = spec.pools().stream().findFirst();
         return new InspectedNetwork.Addresses(
                 subnet.toString(),
-                asked.flatMap(NetworkSpec.Pool::range).map(Subnet::toString).orElse(""),
+                requested.flatMap(NetworkSpec.Pool::range).map(Subnet::toString).orElse(""),
                 gateway(subnet, spec, local).toString());
     }
 

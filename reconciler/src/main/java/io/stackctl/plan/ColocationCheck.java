@@ -41,7 +41,7 @@ final class ColocationCheck {
                         .filter(owner -> SharedNamespaces.joins(spec, owner))
                         .flatMap(owner -> unfit(spec, owner).stream())
                         .findFirst()
-                        .or(() -> scheduler.whyNamespacesApart(after, spec))
+                        .or(() -> scheduler.whyNamespacesCannotShareNode(after, spec))
                         .ifPresent(reason -> draft.refusals.add(new Unplaceable(
                                 spec.name(), 0, wanted, List.of(new Unplaceable.NodeReason("all nodes", reason)))));
             }
@@ -73,7 +73,7 @@ final class ColocationCheck {
         var after = VolumeCheck.withoutPruned(draft, planned);
         var scheduler = new VolumeScheduler(after);
         return grouped.stream()
-                .flatMap(spec -> scheduler.whyGroupApart(after, spec).stream())
+                .flatMap(spec -> scheduler.whyGroupCannotShareNode(after, spec).stream())
                 .distinct()
                 .toList();
     }

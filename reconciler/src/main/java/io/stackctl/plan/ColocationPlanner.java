@@ -18,39 +18,41 @@ final class ColocationPlanner {
 
     /** Call after all services have been planned. */
     static void plan(PlanDraft draft, ServicePlanner services) {
-        if (!draft.refusals.isEmpty() || draft.planned.stream().noneMatch(ColocationPlanner::mayFollow)) {
+        if (!draft.refusals.isEmpty() || draft.planned.stream().noneMatch(ColocationPlanner::mayDependOnOthers)) {
             return;
         }
         var after = VolumeCheck.withoutPruned(draft, draft.state().with(draft.changes));
         var scheduler = new VolumeScheduler(after);
         // A service that is replaced takes along those that join it, so each round can add another.
         for (int round = 0; round < draft.planned.size(); round++) {
-            var follower = follower(draft, after, scheduler);
-            if (follower.isEmpty()) {
+            var dependent = dependentService(draft, after, scheduler);
+            if (dependent.isEmpty()) {
                 return;
             }
-            replaceTasks(draft, services, follower.get());
+            replaceTasks(draft, services, dependent.get());
         }
     }
 
-    private static Optional<PlannedService> follower(PlanDraft draft, ClusterState after, VolumeScheduler scheduler) {
+    private static Optional<PlannedService> dependentService(
+            PlanDraft draft, ClusterState after, VolumeScheduler scheduler) {
         return draft.planned.stream()
                 .filter(planned -> planned.before().isPresent() && !planned.replacesTasks())
-                .filter(planned -> mayFollow(planned) && !planned.spec().mode().job())
+                .filter(planned ->
+                        mayDependOnOthers(planned) && !planned.spec().mode().job())
                 .filter(planned -> draft.spec().services().stream()
                         .anyMatch(inFile -> inFile.name().equals(planned.spec().name())))
                 .filter(planned -> TaskCounts.live(after, planned.after())
-                        .anyMatch(task -> followsReplaced(draft, planned)
-                                || (Colocation.any(planned.spec()) && scheduler.isAwayFromGroup(after, task))))
+                        .anyMatch(task -> dependsOnReplaced(draft, planned)
+                                || (Colocation.any(planned.spec()) && scheduler.isSeparatedFromGroup(after, task))))
                 .findFirst();
     }
 
-    private static boolean mayFollow(PlannedService planned) {
+    private static boolean mayDependOnOthers(PlannedService planned) {
         return Colocation.any(planned.spec())
                 || planned.spec().labels().containsKey(ProjectLifecycle.RESTART_WITH_LABEL);
     }
 
-    private static boolean followsReplaced(PlanDraft draft, PlannedService planned) {
+    private static boolean dependsOnReplaced(PlanDraft draft, PlannedService planned) {
         return draft.planned.stream()
                 .anyMatch(other -> other.replacesTasks()
                         && (SharedNamespaces.joins(planned.spec(), other.spec())

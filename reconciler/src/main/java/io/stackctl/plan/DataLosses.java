@@ -187,12 +187,12 @@ final class DataLosses {
                 .toList();
         for (var running : specsInUse(live)) {
             for (var data : MountContent.of(running)) {
-                var heir = created.stream()
+                var successor = created.stream()
                         .filter(spec -> mounts(spec, data.volume()))
                         .max(Comparator.comparing(spec ->
                                 MountContent.of(spec).stream().anyMatch(other -> data.sameAt(data.target(), other))));
-                if (heir.isPresent()) {
-                    compare(live, running, data, AnonymousVolumes.resolved(heir.get()));
+                if (successor.isPresent()) {
+                    compare(live, running, data, AnonymousVolumes.resolved(successor.get()));
                 } else if (!stillMounted(data.volume())
                         || created.stream().anyMatch(spec -> hasMountAt(spec, data.target()))) {
                     var cause = "the service is removed, and no new service mounts volume " + data.volume();

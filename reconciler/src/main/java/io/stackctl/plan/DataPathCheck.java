@@ -34,7 +34,7 @@ public final class DataPathCheck {
                 .or(() -> state.nodes()
                         .values()
                         .flatMap(node ->
-                                withMachine(
+                                conflictWithHost(
                                         node.description().hostname(),
                                         node.description().networks(),
                                         range)
@@ -43,8 +43,10 @@ public final class DataPathCheck {
     }
 
     /** Validates the range for a new cluster on a host with the given networks. */
-    public static Optional<String> ofNew(List<Subnet> pools, HostNetworks machine, Subnet range) {
-        return inItself(range).or(() -> withPools(pools, range)).or(() -> withMachine("this host", machine, range));
+    public static Optional<String> ofNew(List<Subnet> pools, HostNetworks hostNetworks, Subnet range) {
+        return inItself(range)
+                .or(() -> withPools(pools, range))
+                .or(() -> conflictWithHost("this host", hostNetworks, range));
     }
 
     /** Validates a new port for overlay network traffic. */
@@ -94,10 +96,10 @@ public final class DataPathCheck {
                 .map(taken -> "range " + range + " overlaps network \"" + network.name() + "\" (" + taken + ")");
     }
 
-    private static Optional<String> withMachine(String name, HostNetworks machine, Subnet range) {
+    private static Optional<String> conflictWithHost(String name, HostNetworks hostNetworks, Subnet range) {
         return Stream.concat(
-                        machine.addressIn(range).map(own -> name + " has address " + own).stream(),
-                        machine.routeInto(range).map(route -> name + " has a route to " + route).stream())
+                        hostNetworks.addressIn(range).map(own -> name + " has address " + own).stream(),
+                        hostNetworks.routeInto(range).map(route -> name + " has a route to " + route).stream())
                 .findFirst()
                 .map(why -> "range " + range + " is in use: " + why);
     }

@@ -22,8 +22,8 @@ final class Images {
 
     /** Returns the spec with the known platforms of its image, unless it lists its own. */
     static ServiceSpec withKnownPlatforms(ServiceSpec wanted, ServiceSpec live) {
-        boolean told = !wanted.placement().imagePlatforms().isEmpty();
-        return !told && wanted.container().image().equals(live.container().image())
+        boolean reported = !wanted.placement().imagePlatforms().isEmpty();
+        return !reported && wanted.container().image().equals(live.container().image())
                 ? withPlatformsOf(live, wanted)
                 : wanted;
     }

@@ -31,7 +31,7 @@ final class IngressNetwork {
     }
 
     private static Network network(PlanDraft draft) {
-        return NetworkPlans.made(
+        return NetworkPlans.newNetwork(
                 new NetworkSpec(
                         NetworkSpec.INGRESS,
                         "overlay",

@@ -62,47 +62,47 @@ final class Ipv6Check {
      * Returns the spec without IPv6 if it cannot be enabled now: not every manager supports it yet, or the network is
      * already in use without it and its containers would have to be recreated.
      */
-    static NetworkSpec possible(ClusterState state, NetworkSpec asked) {
-        return asked.ipv6().isPresent() && (!state.settings().givesIpv6() || isUsedWithout(state, asked))
-                ? asked.withoutIpv6()
-                : asked;
+    static NetworkSpec possible(ClusterState state, NetworkSpec requested) {
+        return requested.ipv6().isPresent() && (!state.settings().givesIpv6() || isUsedWithout(state, requested))
+                ? requested.withoutIpv6()
+                : requested;
     }
 
-    private static boolean isUsedWithout(ClusterState state, NetworkSpec asked) {
-        return Owners.network(state, asked.name())
+    private static boolean isUsedWithout(ClusterState state, NetworkSpec requested) {
+        return Owners.network(state, requested.name())
                         .filter(live -> live.spec().ipv6().isEmpty())
                         .isPresent()
-                && !ObjectUsage.of(state).ofNetwork(asked.name()).isEmpty();
+                && !ObjectUsage.of(state).ofNetwork(requested.name()).isEmpty();
     }
 
     /** The warning, if any, for a network that requests IPv6. */
-    static Optional<String> warning(ClusterState state, NetworkSpec asked) {
-        if (asked.ipv6().isEmpty()) {
+    static Optional<String> warning(ClusterState state, NetworkSpec requested) {
+        if (requested.ipv6().isEmpty()) {
             return Optional.empty();
         }
         if (!state.settings().givesIpv6()) {
-            return Optional.of("network " + asked.name()
+            return Optional.of("network " + requested.name()
                     + " has no IPv6 addresses because not every manager supports IPv6 yet; upgrade all managers, "
                     + "then remove the network and deploy again");
         }
-        if (isUsedWithout(state, asked)) {
+        if (isUsedWithout(state, requested)) {
             return Optional.of(
-                    "network " + asked.name()
+                    "network " + requested.name()
                             + " was created without IPv6; to enable it, remove its services and the network, then deploy again");
         }
         var without = state.nodes()
                 .values()
                 .filter(node -> node.description().engine().isPresent() && !node.hasIpv6())
                 .toList();
-        return without.isEmpty() ? Optional.empty() : Optional.of(text(asked, without));
+        return without.isEmpty() ? Optional.empty() : Optional.of(text(requested, without));
     }
 
-    private static String text(NetworkSpec asked, List<Node> without) {
+    private static String text(NetworkSpec requested, List<Node> without) {
         var names = without.stream()
                 .limit(NAMED_MOST)
                 .map(node -> node.description().hostname())
                 .toList();
-        return "network " + asked.name() + ": tasks on " + String.join(", ", names)
+        return "network " + requested.name() + ": tasks on " + String.join(", ", names)
                 + (without.size() > NAMED_MOST ? " and " + (without.size() - NAMED_MOST) + " more" : "")
                 + " have no IPv6 address; run \"stackctl doctor\" to see why";
     }

@@ -17,7 +17,7 @@ final class NetworkPlanner {
 
     static void plan(PlanDraft draft) {
         var planner = new NetworkPlanner(draft);
-        draft.spec().networks().forEach(asked -> planner.plan(Ipv6Check.possible(draft.state(), asked)));
+        draft.spec().networks().forEach(requested -> planner.plan(Ipv6Check.possible(draft.state(), requested)));
         Owners.networks(draft.state())
                 .filter(network -> draft.owns(network.stack()))
                 .filter(network -> draft.revision()
@@ -35,7 +35,8 @@ final class NetworkPlanner {
                         .filter(network -> draft.networks.contains(network.id()))
                         .flatMap(network -> EncryptionCheck.warning(draft.state(), wanted, Optional.of(network)))
                         .stream());
-        var ipv6 = draft.spec().networks().stream().flatMap(asked -> Ipv6Check.warning(draft.state(), asked).stream());
+        var ipv6 = draft.spec().networks().stream()
+                .flatMap(requested -> Ipv6Check.warning(draft.state(), requested).stream());
         return Stream.concat(encryption, ipv6).toList();
     }
 
@@ -73,7 +74,7 @@ final class NetworkPlanner {
                 .or(() -> MtuCheck.of(wanted))
                 .or(() -> EncryptionCheck.of(draft.state(), wanted))
                 .ifPresent(draft.refusals::add);
-        var network = NetworkPlans.made(wanted, Optional.of(draft.stackId()), draft.context());
+        var network = NetworkPlans.newNetwork(wanted, Optional.of(draft.stackId()), draft.context());
         draft.networks.add(network.id());
         draft.changes.add(new Change.PutNetwork(network));
     }

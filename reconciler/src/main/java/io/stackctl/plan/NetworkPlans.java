@@ -49,7 +49,7 @@ public final class NetworkPlans {
         if (clash.isPresent()) {
             return new Outcome.Refused(clash.get());
         }
-        var network = made(Ipv6Check.possible(state, spec), Optional.empty(), context);
+        var network = newNetwork(Ipv6Check.possible(state, spec), Optional.empty(), context);
         return new Outcome.Accepted(network, List.of(new Change.PutNetwork(network)));
     }
 
@@ -65,7 +65,7 @@ public final class NetworkPlans {
     }
 
     /** Creates a network that has no subnet yet. */
-    static Network made(NetworkSpec spec, Optional<StackId> owner, PlanContext context) {
+    static Network newNetwork(NetworkSpec spec, Optional<StackId> owner, PlanContext context) {
         return new Network(
                 new NetworkId(context.ids().next()),
                 owner,

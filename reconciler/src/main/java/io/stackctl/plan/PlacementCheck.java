@@ -18,7 +18,7 @@ final class PlacementCheck {
      */
     static void check(PlanDraft draft, ClusterState after) {
         for (var planned : draft.planned) {
-            if (planned.moves() && asksForMore(draft.state(), planned)) {
+            if (planned.moves() && needsMore(draft.state(), planned)) {
                 check(draft, after, planned);
                 if (draft.refusals.isEmpty() && planned.before().isEmpty()) {
                     ofDerived(draft, after, planned.after());
@@ -63,7 +63,7 @@ final class PlacementCheck {
                         + " and its stack; lower the reservation, add a node, or stop the service first");
     }
 
-    private static boolean asksForMore(ClusterState state, PlannedService planned) {
+    private static boolean needsMore(ClusterState state, PlannedService planned) {
         var live = planned.liveSpec();
         var wanted = planned.spec();
         return live.isEmpty()

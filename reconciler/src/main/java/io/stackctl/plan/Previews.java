@@ -30,7 +30,7 @@ final class Previews {
     private final PlanDraft draft;
     private final ClusterState after;
     private final VolumeScheduler volumes;
-    private int imagined;
+    private int previewIds;
 
     private Previews(PlanDraft draft, ClusterState after) {
         this.draft = draft;
@@ -170,8 +170,8 @@ final class Previews {
     }
 
     private TaskKey key(PlannedService planned) {
-        imagined++;
-        return new TaskKey(planned.after().id(), new TaskId("imagined-" + imagined));
+        previewIds++;
+        return new TaskKey(planned.after().id(), new TaskId("imagined-" + previewIds));
     }
 
     private List<PlacementPreview.NodeCount> nodes(Placements placements) {

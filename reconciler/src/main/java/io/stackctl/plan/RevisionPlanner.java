@@ -104,11 +104,11 @@ final class RevisionPlanner {
      * Both services have the same name, to which the encrypted credentials are bound. The new service's own credentials
      * are newer and take precedence.
      */
-    void inheritLogins(ServiceId from, ServiceId heir) {
-        state.logins().get(from).filter(_ -> !from.equals(heir)).ifPresent(known -> {
+    void inheritLogins(ServiceId from, ServiceId successor) {
+        state.logins().get(from).filter(_ -> !from.equals(successor)).ifPresent(known -> {
             var registries = new TreeMap<>(known.registries());
-            state.logins().get(heir).ifPresent(own -> registries.putAll(own.registries()));
-            draft.changes.add(new Change.PutLogins(new ServiceLogins(heir, registries)));
+            state.logins().get(successor).ifPresent(own -> registries.putAll(own.registries()));
+            draft.changes.add(new Change.PutLogins(new ServiceLogins(successor, registries)));
         });
     }
 

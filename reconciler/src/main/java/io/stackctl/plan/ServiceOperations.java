@@ -73,7 +73,7 @@ public final class ServiceOperations {
                 .findFirst()
                 .flatMap(first -> Release.of(state, first).flatMap(release -> {
                     boolean ofJob = !wholeStack && first.preDeploy() && interrupts(operation);
-                    var asked = ofJob
+                    var requested = ofJob
                             ? ReleaseOperation.EDIT_PRE_DEPLOY
                             : switch (operation) {
                                 case STOP, START -> ReleaseOperation.STOP_OR_START;
@@ -84,7 +84,7 @@ public final class ServiceOperations {
                             ? new Refusal.PreDeployIsFixed(first.name())
                             : new Refusal.PreDeployRuns(
                                     release.stack().name(), release.revision().number());
-                    return Optional.of(why).filter(_ -> release.on(asked) == Transition.REFUSE);
+                    return Optional.of(why).filter(_ -> release.on(requested) == Transition.REFUSE);
                 }));
     }
 

@@ -211,11 +211,11 @@ public final class StepwiseDeploy {
                 .filter(StepwiseDeploy::isStepwise)
                 .filter(revision -> revision.result() == StackRevision.Result.ROLLING
                         || revision.services().isEmpty()
-                        || goesOn(revision));
+                        || continues(revision));
     }
 
     /** A stack may settle between two calls of one deploy. A prompt call for a service not yet changed is part of it. */
-    private boolean goesOn(StackRevision revision) {
+    private boolean continues(StackRevision revision) {
         if (revision.result() != StackRevision.Result.SETTLED
                 || revision.at().plus(SERIES).isBefore(context.now())) {
             return false;

@@ -21,30 +21,32 @@ public final class UnplaceableText {
         var left = new ArrayList<>(all);
         while (!left.isEmpty()) {
             var first = left.getFirst();
-            var alike = left.stream().filter(other -> alike(first, other)).toList();
-            left.removeIf(other -> alike(first, other));
-            text.append(head(alike)).append(':');
+            var equivalent =
+                    left.stream().filter(other -> equivalent(first, other)).toList();
+            left.removeIf(other -> equivalent(first, other));
+            text.append(head(equivalent)).append(':');
             lines(first).forEach(line -> text.append("\n  ").append(line));
             text.append('\n');
         }
         return text.append("  (use --allow-pending to deploy anyway)").toString();
     }
 
-    private static boolean alike(Unplaceable one, Unplaceable other) {
+    private static boolean equivalent(Unplaceable one, Unplaceable other) {
         return one.equals(other)
                 || (one.possible() == 0
                         && other.possible() == 0
                         && one.reasons().equals(other.reasons()));
     }
 
-    private static String head(List<Unplaceable> alike) {
-        var one = alike.getFirst();
+    private static String head(List<Unplaceable> equivalent) {
+        var one = equivalent.getFirst();
         if (one.possible() > 0) {
             return "only %d of %d tasks of service \"%s\" can be placed"
                     .formatted(one.possible(), one.wanted(), one.service());
         }
-        var names =
-                alike.stream().map(refusal -> "\"" + refusal.service() + "\"").toList();
+        var names = equivalent.stream()
+                .map(refusal -> "\"" + refusal.service() + "\"")
+                .toList();
         return "no node in the cluster can run " + (names.size() == 1 ? "service " : "services ") + named(names);
     }
 

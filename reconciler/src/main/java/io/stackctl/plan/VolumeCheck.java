@@ -81,7 +81,8 @@ final class VolumeCheck {
                 boolean leavesCopy = created.contains(own) && now instanceof VolumeAffinity.Nodes.Only;
                 if (joined.isPresent() && (now instanceof VolumeAffinity.Nodes.Split || leavesCopy)) {
                     var reason = new Unplaceable.NodeReason(
-                            VolumeReasons.name(after, nodes.first()), apart(after, spec, own, joined.get()));
+                            VolumeReasons.name(after, nodes.first()),
+                            separationMessage(after, spec, own, joined.get()));
                     draft.refusals.add(new Unplaceable(service.after().name(), 0, slots.size(), List.of(reason)));
                     break;
                 }
@@ -90,7 +91,7 @@ final class VolumeCheck {
         }
     }
 
-    private static String apart(ClusterState state, ServiceSpec spec, String own, LocalVolume created) {
+    private static String separationMessage(ClusterState state, ServiceSpec spec, String own, LocalVolume created) {
         boolean bound = ArchiveConfigs.projectVolumes(spec.container()).stream()
                 .anyMatch(mount -> mount.name().equals(Optional.of(created.name())));
         return "holds the service's data, but the new volume " + created.name()

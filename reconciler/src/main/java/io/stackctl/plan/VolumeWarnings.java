@@ -38,10 +38,10 @@ final class VolumeWarnings {
 
     static List<String> of(PlanDraft draft, ClusterState after) {
         var warnings = new VolumeWarnings(draft, after);
-        var texts = new ArrayList<String>(warnings.madeOtherwise());
+        var texts = new ArrayList<String>(warnings.optionConflicts());
         draft.planned.stream()
                 .filter(PlannedService::moves)
-                .flatMap(planned -> warnings.staysBehind(planned).stream())
+                .flatMap(planned -> warnings.localDataWarning(planned).stream())
                 .forEach(texts::add);
         return texts;
     }
@@ -57,7 +57,7 @@ final class VolumeWarnings {
     /** A volume in the compose files, and the services that use it. */
     private record Wanted(MountSpec.Volume volume, SortedSet<String> services) {}
 
-    private List<String> madeOtherwise() {
+    private List<String> optionConflicts() {
         var wanted = new TreeMap<String, Wanted>();
         for (var planned : draft.planned) {
             named(planned.spec())
@@ -75,21 +75,21 @@ final class VolumeWarnings {
             var use = Optional.ofNullable(wanted.get(name)).orElseThrow();
             var nodes = new TreeSet<String>();
             var differences = new TreeSet<String>();
-            tasks.forEach((node, made) -> {
-                var differs = use.volume().maker().differences(made.as().maker());
+            tasks.forEach((node, created) -> {
+                var differs = use.volume().maker().differences(created.as().maker());
                 if (!differs.isEmpty()) {
                     nodes.add(PlacementCheck.nodeName(after.nodes().get(node)));
                     differences.addAll(differs);
                 }
             });
             if (!nodes.isEmpty()) {
-                texts.add(madeOtherwise(name, use.services(), nodes, differences));
+                texts.add(optionConflicts(name, use.services(), nodes, differences));
             }
         });
         return texts;
     }
 
-    private static String madeOtherwise(
+    private static String optionConflicts(
             String volume, SortedSet<String> services, SortedSet<String> nodes, SortedSet<String> differences) {
         return "volume " + volume + " already exists on " + list(nodes)
                 + " with options that differ from the compose file (" + String.join(", ", differences)
@@ -99,10 +99,10 @@ final class VolumeWarnings {
     }
 
     /** The oldest known task that used a volume on a node, and how that task defined the volume. */
-    private record Made(Task task, MountSpec.Volume as) {}
+    private record FirstUse(Task task, MountSpec.Volume as) {}
 
-    private SortedMap<String, SortedMap<NodeId, Made>> makers(SortedSet<String> names) {
-        var makers = new TreeMap<String, SortedMap<NodeId, Made>>();
+    private SortedMap<String, SortedMap<NodeId, FirstUse>> makers(SortedSet<String> names) {
+        var makers = new TreeMap<String, SortedMap<NodeId, FirstUse>>();
         var volumes = new TreeMap<SpecKey, List<MountSpec.Volume>>();
         draft.state().tasks().byService().forEach((_, tasks) -> {
             for (var task : tasks) {
@@ -116,19 +116,19 @@ final class VolumeWarnings {
                                 .toList());
                 for (var volume : used) {
                     makers.computeIfAbsent(volume.name().orElseThrow(), _ -> new TreeMap<>())
-                            .merge(task.node().get(), new Made(task, volume), VolumeWarnings::earlier);
+                            .merge(task.node().get(), new FirstUse(task, volume), VolumeWarnings::earlier);
                 }
             }
         });
         return makers;
     }
 
-    private static Made earlier(Made one, Made other) {
+    private static FirstUse earlier(FirstUse one, FirstUse other) {
         return one.task().born().compareTo(other.task().born()) <= 0 ? one : other;
     }
 
     /** Warns if a service stores data on a node's local disk but may be scheduled on other nodes. */
-    private Optional<String> staysBehind(PlannedService planned) {
+    private Optional<String> localDataWarning(PlannedService planned) {
         var volumes = Stream.concat(
                         named(planned.spec())
                                 .filter(volume -> volume.onNodeDisk() && !volume.disposable())

@@ -32,7 +32,7 @@ record ExpandedMounts(String service, Predicate<String> permitted, Predicate<Per
         found.removeIf(violation -> expansions.contains(violation)
                 && templates.stream()
                         .anyMatch(needs -> needs.kind() == violation.needs().kind())
-                && !HostAccess.climbs(violation.needs().value().replace(Permission.READ_ONLY, "")));
+                && !HostAccess.hasParentComponent(violation.needs().value().replace(Permission.READ_ONLY, "")));
         return found;
     }
 

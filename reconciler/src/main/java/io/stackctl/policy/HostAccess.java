@@ -68,7 +68,7 @@ final class HostAccess {
     }
 
     /** Whether a path has a component that leads to a parent directory. */
-    static boolean climbs(String path) {
+    static boolean hasParentComponent(String path) {
         return ("/" + path + "/").contains("/../");
     }
 
@@ -155,7 +155,7 @@ final class HostAccess {
             case MountSpec.Volume volume -> {
                 check(volume, volume.maker());
                 volume.subpath()
-                        .filter(path -> path.startsWith("/") || climbs(path))
+                        .filter(path -> path.startsWith("/") || hasParentComponent(path))
                         .ifPresent(path -> add("volumes", volume.target(), Kind.SUBPATH, path));
             }
             case MountSpec.Tmpfs _ -> {}

@@ -40,9 +40,9 @@ final class AddressSpace {
             var networks = node.description().networks();
             networks.addresses().forEach(address -> take(new Subnet(address, Integer.SIZE)));
             for (var route : networks.routes()) {
-                boolean leadsToAll =
+                boolean isDefaultRoute =
                         pools.stream().anyMatch(pool -> route.prefix() <= pool.prefix() && route.contains(pool.base()));
-                if (whole || !leadsToAll) {
+                if (whole || !isDefaultRoute) {
                     take(route);
                 }
             }

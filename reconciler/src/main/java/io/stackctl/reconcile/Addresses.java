@@ -101,7 +101,7 @@ final class Addresses {
                 continue;
             }
             draft.addresses().learn(draft.state(), List.of(network.id()));
-            var kept = AddressBook.keptForGateway(network);
+            var kept = AddressUsage.keptForGateway(network);
             var address = draft.addresses().gateway(network);
             if (address.isEmpty()) {
                 return new Given.Missing(full(draft, network), Optional.of(network.id()));

@@ -15,7 +15,7 @@ import java.util.TreeSet;
  */
 final class Allocator implements Stage {
     /** A task that still needs addresses, with its service. */
-    private record Needy(Service service, Task task) {}
+    private record TaskWithoutAddresses(Service service, Task task) {}
 
     @Override
     public void run(Draft draft) {
@@ -23,30 +23,30 @@ final class Allocator implements Stage {
         VxlanIds.give(draft);
         AttachedRanges.give(draft);
         var transit = new TransitPorts(draft);
-        var needy = new ArrayList<Needy>();
+        var withoutAddress = new ArrayList<TaskWithoutAddresses>();
         for (var service : draft.services()) {
             if (!service.removing()) {
                 Ports.give(draft, service);
                 draft.state().services().get(service.id()).ifPresent(transit::give);
-                collect(draft, service, needy);
+                collect(draft, service, withoutAddress);
             }
         }
         if (draft.full()) {
             // The next tick follows immediately. This one could only compute changes that no longer fit.
             return;
         }
-        if (!needy.isEmpty()) {
-            draft.addresses().learn(draft.state(), networks(draft, needy));
-            needy.stream().takeWhile(_ -> !draft.full()).forEach(it -> serve(draft, it.service(), it.task()));
+        if (!withoutAddress.isEmpty()) {
+            draft.addresses().learn(draft.state(), networks(draft, withoutAddress));
+            withoutAddress.stream().takeWhile(_ -> !draft.full()).forEach(it -> serve(draft, it.service(), it.task()));
         }
         VirtualIpAllocator.give(draft);
     }
 
-    private static void collect(Draft draft, Service service, List<Needy> needy) {
+    private static void collect(Draft draft, Service service, List<TaskWithoutAddresses> withoutAddress) {
         for (var place : draft.roster(service).places()) {
             for (var task : place.tasks()) {
                 if (unplaced(task) && !Addresses.complete(draft, task)) {
-                    needy.add(new Needy(service, task));
+                    withoutAddress.add(new TaskWithoutAddresses(service, task));
                 }
             }
         }
@@ -56,9 +56,9 @@ final class Allocator implements Stage {
         return task.node().isEmpty() && task.staying() && task.alive();
     }
 
-    private static SortedSet<NetworkId> networks(Draft draft, List<Needy> needy) {
+    private static SortedSet<NetworkId> networks(Draft draft, List<TaskWithoutAddresses> withoutAddress) {
         var ids = new TreeSet<NetworkId>();
-        for (var it : needy) {
+        for (var it : withoutAddress) {
             for (var attachment : draft.spec(it.task()).networks()) {
                 draft.networks().find(attachment.network()).ifPresent(network -> ids.add(network.id()));
             }

@@ -36,12 +36,12 @@ final class Draft {
     private final ClusterState before;
     private final Observed observed;
     private final Ids ids;
-    private final Agenda agenda;
+    private final TickWork work;
     private final Edits edits = new Edits();
     private final WakeConditions wakes = new WakeConditions();
     private final TreeMap<ServiceId, SlotIndex> rosters = new TreeMap<>();
-    private Optional<Revision> followed = Optional.empty();
-    private final AddressBook addresses = new AddressBook();
+    private Optional<Revision> applied = Optional.empty();
+    private final AddressUsage addresses = new AddressUsage();
     private final NetworkNames networks;
     private final VolumeScheduler volumes;
     private ClusterState state;
@@ -51,12 +51,12 @@ final class Draft {
     private boolean sweepsAgain;
     private Optional<Boolean> steady = Optional.empty();
 
-    Draft(ClusterState state, Observed observed, Ids ids, Agenda agenda) {
+    Draft(ClusterState state, Observed observed, Ids ids, TickWork work) {
         this.before = state;
         this.state = state;
         this.observed = observed;
         this.ids = ids;
-        this.agenda = agenda;
+        this.work = work;
         this.networks = new NetworkNames(this);
         this.volumes = new VolumeScheduler(state);
     }
@@ -89,7 +89,7 @@ final class Draft {
         return before.revision().next();
     }
 
-    AddressBook addresses() {
+    AddressUsage addresses() {
         return addresses;
     }
 
@@ -110,8 +110,8 @@ final class Draft {
     }
 
     /** Whether this tick examines the service or, for a deleted service, its leftovers. */
-    boolean looksAt(ServiceId service) {
-        return agenda.has(service) || (agenda.sweeps() && !before.services().contains(service));
+    boolean examines(ServiceId service) {
+        return work.has(service) || (work.sweeps() && !before.services().contains(service));
     }
 
     /**
@@ -148,7 +148,7 @@ final class Draft {
 
     /** Whether this tick examines objects other than services and tasks. */
     boolean sweeps() {
-        return agenda.sweeps();
+        return work.sweeps();
     }
 
     /** Forces another sweep in the next tick, because this sweep depends on tasks. */
@@ -165,8 +165,8 @@ final class Draft {
         if (exhausted()) {
             return List.of();
         }
-        var services = new ArrayList<Service>(agenda.awake().size());
-        for (var id : agenda.awake()) {
+        var services = new ArrayList<Service>(work.awake().size());
+        for (var id : work.awake()) {
             state.services().get(id).ifPresent(services::add);
         }
         return services;
@@ -195,8 +195,8 @@ final class Draft {
     }
 
     /** The time of this leader's last contact with the node, or of its election if there has been none. */
-    Instant heard(NodeId node) {
-        return observed.heard(node);
+    Instant lastContact(NodeId node) {
+        return observed.lastContact(node);
     }
 
     /** Whether no node is down or drained, so that all tasks can stay where they are. */
@@ -215,29 +215,30 @@ final class Draft {
      * The newest revision applied by every node that is neither down nor out of sync. Calling this makes the service
      * depend on that revision.
      */
-    Revision followedEverywhere(Service service) {
-        wakes.onSights(service.id());
-        return followed();
+    Revision appliedEverywhere(Service service) {
+        wakes.onNodeSync(service.id());
+        return appliedRevision();
     }
 
     /**
      * Whether the node has applied the revision to its DNS and load balancers. True for a lost node, which is not
      * waited for.
      */
-    boolean follows(NodeId node, Revision revision) {
-        var sight = observed.nodes().get(node);
-        return lost(Optional.of(node)) || (sight != null && sight.applied().compareTo(revision) >= 0);
+    boolean hasApplied(NodeId node, Revision revision) {
+        var observation = observed.nodes().get(node);
+        return lost(Optional.of(node))
+                || (observation != null && observation.applied().compareTo(revision) >= 0);
     }
 
-    boolean behind(NodeId node) {
+    boolean outOfSync(NodeId node) {
         return before.nodes().get(node).filter(Node::behind).isPresent();
     }
 
-    Revision followed() {
-        if (followed.isEmpty()) {
-            followed = Optional.of(NodeSyncProgress.of(before, observed).followed());
+    Revision appliedRevision() {
+        if (applied.isEmpty()) {
+            applied = Optional.of(NodeSyncProgress.of(before, observed).applied());
         }
-        return followed.get();
+        return applied.get();
     }
 
     /** Adds all of the changes, or none if they do not fit in this tick. */
@@ -255,7 +256,7 @@ final class Draft {
         characters += words;
         for (var change : together) {
             edits.touch(change);
-            follow(change);
+            updateRosters(change);
             state = state.with(change);
         }
         return true;
@@ -267,7 +268,7 @@ final class Draft {
     }
 
     /** Updates the cached rosters. Must be called before {@code change} is applied to the state. */
-    private void follow(Change change) {
+    private void updateRosters(Change change) {
         switch (change) {
             case Change.PutTask(var task) ->
                 Optional.ofNullable(rosters.get(task.service())).ifPresent(roster -> roster.put(task));

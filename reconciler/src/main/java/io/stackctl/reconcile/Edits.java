@@ -42,7 +42,7 @@ final class Edits {
             new ModifiedKeys<>(Change.PutLogins::new, Change.RemoveLogins::new);
     private final ModifiedKeys<String, LocalVolume> volumes =
             new ModifiedKeys<>(Change.PutVolume::new, Change.RemoveVolume::new);
-    private Optional<Revision> answers = Optional.empty();
+    private Optional<Revision> resultsRevision = Optional.empty();
     private boolean settings;
 
     /** The maximum number of changes that these edits produce. */
@@ -56,7 +56,7 @@ final class Edits {
                 + configs.size()
                 + logins.size()
                 + volumes.size()
-                + (answers.isPresent() ? 1 : 0)
+                + (resultsRevision.isPresent() ? 1 : 0)
                 + (settings ? 1 : 0);
     }
 
@@ -84,7 +84,7 @@ final class Edits {
             case Change.RemoveLogins(var service) -> logins.add(service);
             case Change.PutVolume(var volume) -> volumes.add(volume.name());
             case Change.RemoveVolume(var name) -> volumes.add(name);
-            case Change.RemoveAnswers(var through) -> answers = Optional.of(through);
+            case Change.RemoveAnswers(var through) -> resultsRevision = Optional.of(through);
             case Change.PutTrust _,
                     Change.PutNode _,
                     Change.RemoveNode _,
@@ -122,7 +122,7 @@ final class Edits {
         configs.forEach(id -> changes.add(new Change.RemoveConfig(id)));
         logins.collect(before.logins(), after.logins(), changes);
         volumes.collect(before.volumes(), after.volumes(), changes);
-        answers.ifPresent(through -> changes.add(new Change.RemoveAnswers(through)));
+        resultsRevision.ifPresent(through -> changes.add(new Change.RemoveAnswers(through)));
         return changes;
     }
 }

@@ -82,7 +82,7 @@ final class Evacuator implements Stage {
             var old = staying.getFirst();
             if (old.alive()
                     && !Retry.elsewhere(draft.spec(service).restart(), old)
-                    && !followsGroup(draft, service, old)) {
+                    && !mustJoinGroup(draft, service, old)) {
                 end(draft, service, allowed, old);
             } else if (old.alive() && mustMove(draft, service, allowed, old) && moves.begin(old)) {
                 var notBefore = old.notBefore().isAfter(draft.now()) ? old.notBefore() : draft.now();
@@ -140,15 +140,15 @@ final class Evacuator implements Stage {
         return task.moving()
                 || stranded(draft, service, task)
                 || !node.get().keepsTasks()
-                || followsGroup(draft, service, task)
+                || mustJoinGroup(draft, service, task)
                 || (node.get().availability() == Node.Availability.ACTIVE
                         && !allowed.test(node.get())
                         && !OutdatedTasks.is(draft, service, task));
     }
 
     /** Such a task is replaced whatever its restart policy, as in an update. An outdated task is left to its update. */
-    private static boolean followsGroup(Draft draft, Service service, Task task) {
-        return draft.volumes().isAwayFromGroup(draft.state(), task) && !OutdatedTasks.is(draft, service, task);
+    private static boolean mustJoinGroup(Draft draft, Service service, Task task) {
+        return draft.volumes().isSeparatedFromGroup(draft.state(), task) && !OutdatedTasks.is(draft, service, task);
     }
 
     /**
@@ -158,7 +158,7 @@ final class Evacuator implements Stage {
     private static boolean stranded(Draft draft, Service service, Task task) {
         return task.serving() instanceof Serving.Pending pending
                 && pending.entering()
-                && task.node().filter(draft::behind).isPresent()
+                && task.node().filter(draft::outOfSync).isPresent()
                 && AnonymousVolumes.mounts(draft.spec(task)).stream()
                         .allMatch(mount -> mount.readOnly() || mount instanceof MountSpec.Tmpfs)
                 && Retry.elsewhere(draft.spec(service).restart(), task);

@@ -37,7 +37,7 @@ final class Handover {
         if (next.after().isEmpty()) {
             return next.rests(draft.now())
                     || (next.serving() instanceof Serving.In(var since)
-                            && since.compareTo(draft.followedEverywhere(service)) <= 0);
+                            && since.compareTo(draft.appliedEverywhere(service)) <= 0);
         }
         if (draft.now().isBefore(next.notBefore())) {
             draft.wakeAt(service, next.notBefore());

@@ -27,9 +27,9 @@ final class Ipv6Subnets {
 
     /** Returns empty while another network overlaps the configured subnet. */
     static Optional<Ipv6Subnet> free(ClusterState state, Network network) {
-        var asked = network.spec().ipv6().flatMap(NetworkSpec.Ipv6Pool::subnet);
-        return asked.isPresent()
-                ? asked.filter(subnet -> user(state, subnet).isEmpty())
+        var requested = network.spec().ipv6().flatMap(NetworkSpec.Ipv6Pool::subnet);
+        return requested.isPresent()
+                ? requested.filter(subnet -> user(state, subnet).isEmpty())
                 : LongStream.iterate(hash(network.id().value()), number -> number + 1)
                         .mapToObj(number -> new Ipv6Subnet(new Ipv6Address(LOCAL | (number & CHANCE), 0), PREFIX))
                         .filter(subnet -> user(state, subnet).isEmpty())

@@ -22,7 +22,7 @@ final class Leases {
         if (survivesItsLease(draft, task)) {
             return true;
         }
-        var end = draft.heard(task.node().orElseThrow()).plus(lease.get().replacedAfter());
+        var end = draft.lastContact(task.node().orElseThrow()).plus(lease.get().replacedAfter());
         if (!draft.now().isBefore(end)) {
             return false;
         }
@@ -43,7 +43,7 @@ final class Leases {
         return Optional.empty();
     }
 
-    static String words(Draft draft, Task holding) {
+    static String describe(Draft draft, Task holding) {
         return "task " + holding.id() + " may still run on node "
                 + holding.node().orElseThrow()
                 + (survivesItsLease(draft, holding)

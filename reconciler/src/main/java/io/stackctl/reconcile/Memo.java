@@ -39,20 +39,20 @@ import java.util.function.Function;
  */
 public final class Memo {
     /**
-     * A service that needed no changes. {@code followed} is empty if the service does not depend on the nodes' applied
+     * A service that needed no changes. {@code applied} is empty if the service does not depend on the nodes' applied
      * revisions.
      */
     private record Quiet(
-            Service service, Table<TaskId, Task> tasks, Optional<Instant> wakeAt, Optional<Revision> followed) {}
+            Service service, Table<TaskId, Task> tasks, Optional<Instant> wakeAt, Optional<Revision> applied) {}
 
     /** The conditions of all sleeping services together, so that a write that concerns no service visits none. */
-    private record AllQuiet(Optional<Instant> wakeAt, Optional<Revision> followed) {}
+    private record AllQuiet(Optional<Instant> wakeAt, Optional<Revision> applied) {}
 
     private List<Quiet> quiet = List.of();
-    /** Present while every service of {@link #looked} is asleep. */
+    /** Present while every service of {@link #examined} is asleep. */
     private Optional<AllQuiet> allQuiet = Optional.empty();
 
-    private Optional<ClusterState> looked = Optional.empty();
+    private Optional<ClusterState> examined = Optional.empty();
     private Optional<ClusterState> swept = Optional.empty();
     private Optional<Instant> sweepAt = Optional.empty();
     private SortedSet<Workload> skipped = Collections.emptySortedSet();
@@ -77,14 +77,14 @@ public final class Memo {
     }
 
     /** Returns the work for this tick, without that of skipped workloads. */
-    Agenda agenda(ClusterState state, Observed observed) {
-        boolean first = looked.isEmpty();
+    TickWork workFor(ClusterState state, Observed observed) {
+        boolean first = examined.isEmpty();
         var whole = allWork(state, observed).without(observed.skipped(), state);
         return first || rounds.isEmpty() ? whole : rounds.get().next(whole, state, observed);
     }
 
     /** Keeps only the services that are still asleep in the memo. */
-    private Agenda allWork(ClusterState state, Observed observed) {
+    private TickWork allWork(ClusterState state, Observed observed) {
         if (!skipped.equals(observed.skipped())) {
             // The last sweep did not cover the workloads that were skipped then.
             skipped = observed.skipped();
@@ -92,21 +92,21 @@ public final class Memo {
         }
         // Setting the wall clock invalidates the wake-up times of scheduled services.
         boolean same = wallOffset.equals(observed.wallOffset())
-                && looked.map(before -> sameSurroundings(before, state)).orElse(false);
+                && examined.map(before -> sameClusterInputs(before, state)).orElse(false);
         wallOffset = observed.wallOffset();
         // Every write stores a request result, which must not trigger a sweep by itself.
-        var answersAt = RequestExpiry.due(state.requests());
+        var resultsExpireAt = RequestExpiry.due(state.requests());
         boolean sweeps = !swept.map(before -> sameObjects(before, state)).orElse(false)
                 || sweepAt.map(when -> !observed.now().isBefore(when)).orElse(false)
-                || answersAt.map(when -> !observed.now().isBefore(when)).orElse(false);
+                || resultsExpireAt.map(when -> !observed.now().isBefore(when)).orElse(false);
         if (!sweeps) {
             // Keeps the next comparison as small as the next transaction.
             swept = Optional.of(state);
         }
-        var clusterAt = sweeps ? Optional.<Instant>empty() : WakeConditions.earliest(sweepAt, answersAt);
+        var clusterAt = sweeps ? Optional.<Instant>empty() : WakeConditions.earliest(sweepAt, resultsExpireAt);
         var still = allQuiet.filter(all -> same && allSleep(all, state, observed));
         if (still.isPresent()) {
-            return new Agenda(
+            return new TickWork(
                     List.of(),
                     sweeps,
                     WakeConditions.earliest(clusterAt, still.get().wakeAt()));
@@ -114,15 +114,15 @@ public final class Memo {
         allQuiet = Optional.empty();
         if (!same) {
             quiet = List.of();
-            return new Agenda(state.services().keys().toList(), sweeps, Optional.empty());
+            return new TickWork(state.services().keys().toList(), sweeps, Optional.empty());
         }
-        var followed = NodeSyncProgress.of(state, observed).followed();
-        var restated = changedStacks(looked.orElseThrow(), state);
-        var changedNodes = changedNodes(looked.orElseThrow(), state);
+        var applied = NodeSyncProgress.of(state, observed).applied();
+        var restated = changedStacks(examined.orElseThrow(), state);
+        var changedNodes = changedNodes(examined.orElseThrow(), state);
         var awake = new ArrayList<ServiceId>();
         var sleeping = new ArrayList<Quiet>(quiet.size());
         var wakeAt = Optional.<Instant>empty();
-        boolean follows = false;
+        boolean isSuccessor = false;
         var tasks = new TasksInOrder(state);
         int next = 0;
         for (var service : state.services()) {
@@ -131,35 +131,35 @@ public final class Memo {
                 next++;
             }
             if (next < quiet.size()
-                    && sleeps(quiet.get(next), service, own, followed, observed.now())
+                    && sleeps(quiet.get(next), service, own, applied, observed.now())
                     && service.stack().filter(restated::contains).isEmpty()
                     && !dependsOnAny(changedNodes, state, service, own)) {
                 sleeping.add(quiet.get(next));
                 wakeAt = WakeConditions.earliest(wakeAt, quiet.get(next).wakeAt());
-                follows |= quiet.get(next).followed().isPresent();
+                isSuccessor |= quiet.get(next).applied().isPresent();
             } else {
                 awake.add(service.id());
             }
         }
         quiet = sleeping;
-        looked = Optional.of(state);
+        examined = Optional.of(state);
         if (awake.isEmpty()) {
-            allQuiet = Optional.of(new AllQuiet(wakeAt, follows ? Optional.of(followed) : Optional.empty()));
+            allQuiet = Optional.of(new AllQuiet(wakeAt, isSuccessor ? Optional.of(applied) : Optional.empty()));
         }
-        return new Agenda(awake, sweeps, WakeConditions.earliest(clusterAt, wakeAt));
+        return new TickWork(awake, sweeps, WakeConditions.earliest(clusterAt, wakeAt));
     }
 
     @SuppressWarnings("ReferenceEquality") // Identity comparison is intended; see sleeps.
     private boolean allSleep(AllQuiet all, ClusterState state, Observed observed) {
-        var before = looked.orElseThrow();
+        var before = examined.orElseThrow();
         return before.services() == state.services()
                 && before.nodes() == state.nodes()
                 && before.tasks() == state.tasks()
                 && before.stacks() == state.stacks()
                 && all.wakeAt().map(observed.now()::isBefore).orElse(true)
-                && all.followed()
+                && all.applied()
                         .map(known -> known.equals(
-                                NodeSyncProgress.of(state, observed).followed()))
+                                NodeSyncProgress.of(state, observed).applied()))
                         .orElse(true);
     }
 
@@ -192,21 +192,21 @@ public final class Memo {
 
     @SuppressWarnings("ReferenceEquality") // Anything but the identical objects from the last tick is examined again.
     private static boolean sleeps(
-            Quiet quiet, Service service, Table<TaskId, Task> tasks, Revision followed, Instant now) {
+            Quiet quiet, Service service, Table<TaskId, Task> tasks, Revision applied, Instant now) {
         return quiet.service() == service
                 && quiet.tasks() == tasks
                 && quiet.wakeAt().map(now::isBefore).orElse(true)
-                && quiet.followed().map(followed::equals).orElse(true);
+                && quiet.applied().map(applied::equals).orElse(true);
     }
 
     @SuppressWarnings("ReferenceEquality") // Identity comparison is intended; see sleeps.
-    private static boolean sameSurroundings(ClusterState before, ClusterState now) {
+    private static boolean sameClusterInputs(ClusterState before, ClusterState now) {
         return before.settings().equalsExceptLastSubnet(now.settings()) && before.volumes() == now.volumes();
     }
 
     @SuppressWarnings("ReferenceEquality") // Identity comparison is intended; see sleeps.
     private static boolean sameObjects(ClusterState before, ClusterState now) {
-        return sameSurroundings(before, now)
+        return sameClusterInputs(before, now)
                 && before.nodes() == now.nodes()
                 && before.settings() == now.settings()
                 && before.stacks() == now.stacks()
@@ -234,30 +234,31 @@ public final class Memo {
     }
 
     /** Records the services for which the finished draft had no work. */
-    void learn(ClusterState state, Agenda agenda, Draft draft) {
-        looked = Optional.of(state);
+    void learn(ClusterState state, TickWork work, Draft draft) {
+        examined = Optional.of(state);
         rounds.ifPresent(current -> current.finish(draft));
-        if (agenda.sweeps()) {
+        if (work.sweeps()) {
             swept = draft.full() || draft.sweepsAgain() ? Optional.empty() : Optional.of(state);
             sweepAt = draft.wakes().ofCluster();
         }
         if (draft.full()) {
             return; // Work that did not fit in the tick is indistinguishable from no work.
         }
-        var learnt = new ArrayList<>(quiet);
-        for (var id : agenda.awake()) {
+        var learned = new ArrayList<>(quiet);
+        for (var id : work.awake()) {
             if (!draft.touched(id) && !draft.wakes().staysAwake(id)) {
-                var followed =
-                        draft.wakes().dependsOnSights(id) ? Optional.of(draft.followed()) : Optional.<Revision>empty();
-                learnt.add(new Quiet(
+                var applied = draft.wakes().dependsOnNodeSync(id)
+                        ? Optional.of(draft.appliedRevision())
+                        : Optional.<Revision>empty();
+                learned.add(new Quiet(
                         state.services().get(id).orElseThrow(),
                         state.tasks().of(id),
                         draft.wakes().of(id),
-                        followed));
+                        applied));
             }
         }
-        learnt.sort(Comparator.comparing(it -> it.service().id()));
-        quiet = learnt;
+        learned.sort(Comparator.comparing(it -> it.service().id()));
+        quiet = learned;
     }
 
     /** Looks up the task tables of services, which must be requested in ID order. */

@@ -40,12 +40,12 @@ final class MoveLimiter {
         }
         int left = parallelism;
         for (var place : draft.roster(service).places()) {
-            left -= place.slot() instanceof Slot.Replica && underWay(place) ? 1 : 0;
+            left -= place.slot() instanceof Slot.Replica && isMoving(place) ? 1 : 0;
         }
         return left;
     }
 
-    private boolean underWay(Place place) {
+    private boolean isMoving(Place place) {
         var staying = place.staying();
         if (staying.isEmpty()) {
             return false;
@@ -66,6 +66,6 @@ final class MoveLimiter {
     private boolean serves(Task task) {
         return task.alive()
                 && task.serving() instanceof Serving.In(var since)
-                && since.compareTo(draft.followedEverywhere(service)) <= 0;
+                && since.compareTo(draft.appliedEverywhere(service)) <= 0;
     }
 }

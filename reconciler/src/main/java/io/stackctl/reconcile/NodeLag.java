@@ -61,17 +61,17 @@ public final class NodeLag {
 
     /** Returns status updates for up to {@code most} nodes whose sync state differs from the stored state. */
     public List<Change> changes(ClusterState state, Instant now, int most) {
-        look(state, now);
+        update(state, now);
         var present = state.nodes()
                 .values()
                 .filter(node -> node.status().state() == Node.State.READY
                         && applied.apply(node.id()).isPresent())
                 .toList();
-        boolean othersFollow =
+        boolean othersInSync =
                 present.stream().anyMatch(node -> !late(node) && node.availability() == Node.Availability.ACTIVE);
         var changes = new ArrayList<Change>();
         for (var node : present) {
-            var lag = !late(node) ? Lag.NONE : othersFollow ? Lag.BEHIND : Lag.AWAITED;
+            var lag = !late(node) ? Lag.NONE : othersInSync ? Lag.BEHIND : Lag.AWAITED;
             if (lag != Lag.of(node) && changes.size() < most) {
                 var status = new Node.NodeStatus(
                         Node.State.READY, lag.message(), node.status().address());
@@ -111,7 +111,7 @@ public final class NodeLag {
                 .flatMap(open -> open.since().map(since -> since.plus(open.left())));
     }
 
-    private void look(ClusterState state, Instant now) {
+    private void update(ClusterState state, Instant now) {
         goals.keySet()
                 .removeIf(id -> state.nodes()
                         .get(id)

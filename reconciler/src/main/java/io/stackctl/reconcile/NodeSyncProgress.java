@@ -5,7 +5,7 @@ import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Revision;
 
 /** The revision that all nodes have applied. */
-record NodeSyncProgress(Revision followed) {
+record NodeSyncProgress(Revision applied) {
     /**
      * {@code followed} is the revision applied by the slowest node. Nodes that are down or out of sync are ignored. A
      * node that has not yet contacted this leader counts as having applied nothing.
@@ -16,8 +16,8 @@ record NodeSyncProgress(Revision followed) {
             if (node.status().state() == Node.State.DOWN || node.behind()) {
                 continue;
             }
-            var sight = observed.nodes().get(node.id());
-            var applied = sight == null ? Revision.ZERO : sight.applied();
+            var observation = observed.nodes().get(node.id());
+            var applied = observation == null ? Revision.ZERO : observation.applied();
             if (applied.compareTo(slowest) < 0) {
                 slowest = applied;
             }

@@ -79,11 +79,11 @@ public record Observed(
     /**
      * The time of the last contact with a node: now if it is connected, and never earlier than this leader's election.
      */
-    Instant heard(NodeId node) {
-        var sight = nodes.get(node);
-        if (sight == null) {
+    Instant lastContact(NodeId node) {
+        var observation = nodes.get(node);
+        if (observation == null) {
             return since;
         }
-        return sight.connected() ? now : sight.heard().isAfter(since) ? sight.heard() : since;
+        return observation.connected() ? now : observation.heard().isAfter(since) ? observation.heard() : since;
     }
 }

@@ -46,7 +46,7 @@ final class ProjectOrder {
 
     /** The nearest dependency that the service's rollout waits for. */
     Optional<Unmet> unmet(Service service) {
-        boolean back = goesBack(service);
+        boolean back = isRollingBack(service);
         if (back && !(service.progress() instanceof Progress.Rolling rolling && !late(service, rolling))) {
             return Optional.empty();
         }
@@ -78,7 +78,7 @@ final class ProjectOrder {
     }
 
     /** Whether the rollout should give up. A dependency's own rollout decides how long that dependency may take. */
-    boolean hopeless(Service service, Progress.Rolling rolling, Unmet unmet) {
+    boolean cannotSucceed(Service service, Progress.Rolling rolling, Unmet unmet) {
         var other = unmet.service();
         // A failure in this tick may yet roll back the whole release, which must name that failure as its cause.
         boolean rolled = draft.before()
@@ -86,7 +86,7 @@ final class ProjectOrder {
                 .get(other.id())
                 .filter(before -> before.progress() instanceof Progress.Rolling)
                 .isPresent();
-        if (goesBack(service) || rolled || other.progress() instanceof Progress.Rolling) {
+        if (isRollingBack(service) || rolled || other.progress() instanceof Progress.Rolling) {
             return false;
         }
         var slots = slots(draft, other);
@@ -116,7 +116,7 @@ final class ProjectOrder {
                 && !release.revision().waits();
     }
 
-    private static boolean goesBack(Service service) {
+    private static boolean isRollingBack(Service service) {
         return switch (service.progress()) {
             case Progress.Rolling rolling -> rolling.direction() == Progress.Direction.BACK;
             case Progress.Paused paused -> paused.direction() == Progress.Direction.BACK;
@@ -132,7 +132,7 @@ final class ProjectOrder {
         var slots = slots(draft, service);
         var places = slots.kept().stream()
                 .filter(place -> !(place.slot() instanceof Slot.OnNode(var node))
-                        || (SlotRolloutStates.replaceable(draft, place) && !draft.behind(node)))
+                        || (SlotRolloutStates.replaceable(draft, place) && !draft.outOfSync(node)))
                 .toList();
         boolean updating = switch (service.progress()) {
             case Progress.Rolling _ -> true;

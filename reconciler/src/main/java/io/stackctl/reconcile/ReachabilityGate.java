@@ -24,7 +24,7 @@ final class ReachabilityGate {
             return true;
         }
         var until = task.status().at().plus(Limits.ACKNOWLEDGE_WITHIN);
-        if (!draft.now().isBefore(until) || followed(draft, task)) {
+        if (!draft.now().isBefore(until) || isApplied(draft, task)) {
             return true;
         }
         draft.wakeAt(service, until);
@@ -33,13 +33,13 @@ final class ReachabilityGate {
     }
 
     /** A network that exists on only one node affects no other node. */
-    private static boolean followed(Draft draft, Task task) {
+    private static boolean isApplied(Draft draft, Task task) {
         for (var given : task.addresses()) {
             var gateways =
                     draft.state().networks().get(given.network()).orElseThrow().gateways();
             if (gateways.size() > 1) {
                 for (NodeId node : gateways.keySet()) {
-                    if (!draft.follows(node, task.placed()) && !draft.behind(node)) {
+                    if (!draft.hasApplied(node, task.placed()) && !draft.outOfSync(node)) {
                         return false;
                     }
                 }

@@ -26,7 +26,7 @@ final class Reaper implements Stage {
             UnreferencedObjects.stacks(draft);
             UnreferencedObjects.contents(draft);
             UnusedCredentials.run(draft);
-            UnreferencedObjects.answers(draft);
+            UnreferencedObjects.expireRequestResults(draft);
             ReleaseTransitions.run(draft);
         }
         if (draft.sweeps() || !draft.state().stacks().equals(draft.before().stacks())) {

@@ -37,19 +37,19 @@ public final class Reconciler {
      * @param ids generates IDs for new objects; some IDs may go unused
      */
     public static Tick tick(ClusterState state, Observed observed, Ids ids) {
-        var agenda = Agenda.everything(state).without(observed.skipped(), state);
-        return result(agenda, run(new Draft(state, observed, ids, agenda)));
+        var work = TickWork.everything(state).without(observed.skipped(), state);
+        return result(work, run(new Draft(state, observed, ids, work)));
     }
 
     /** Skips whatever {@code memo} knows to need no work. A memo with a limit may leave work for later ticks. */
     public static Tick tick(ClusterState state, Observed observed, Ids ids, Memo memo) {
-        var agenda = memo.agenda(state, observed);
-        if (agenda.isEmpty()) {
-            return new Tick(List.of(), agenda.wakeAt());
+        var work = memo.workFor(state, observed);
+        if (work.isEmpty()) {
+            return new Tick(List.of(), work.wakeAt());
         }
-        var draft = run(new Draft(state, observed, ids, agenda));
-        memo.learn(state, agenda, draft);
-        return result(agenda, draft);
+        var draft = run(new Draft(state, observed, ids, work));
+        memo.learn(state, work, draft);
+        return result(work, draft);
     }
 
     static List<Stage> stages() {
@@ -62,10 +62,10 @@ public final class Reconciler {
     }
 
     /** After any change, tick again immediately, because one change may enable the next. */
-    static Tick result(Agenda agenda, Draft draft) {
+    static Tick result(TickWork work, Draft draft) {
         var changes = draft.changes();
         var wakeAt = changes.isEmpty() && !draft.full()
-                ? WakeConditions.earliest(agenda.wakeAt(), draft.wakes().first())
+                ? WakeConditions.earliest(work.wakeAt(), draft.wakes().first())
                 : Optional.of(draft.now());
         return new Tick(changes, wakeAt);
     }

@@ -86,10 +86,10 @@ final class Replacement {
     /** The most valuable task: serving before running before neither, and the oldest on a tie. */
     private static Optional<Task> best(Place place) {
         return place.staying().stream()
-                .max(Comparator.comparingInt(Replacement::worth).thenComparing(Task::born, Comparator.reverseOrder()));
+                .max(Comparator.comparingInt(Replacement::rank).thenComparing(Task::born, Comparator.reverseOrder()));
     }
 
-    private static int worth(Task task) {
+    private static int rank(Task task) {
         if (task.serving() instanceof Serving.In) {
             return 2;
         }

@@ -17,37 +17,37 @@ final class RequestExpiry {
     private RequestExpiry() {}
 
     /** When the oldest results expire: immediately if there are too many, and empty if there are none. */
-    static Optional<Instant> due(Answers answers) {
-        if (answers.size() > Limits.REQUESTS + Limits.REQUESTS_AT_ONCE) {
+    static Optional<Instant> due(Answers results) {
+        if (results.size() > Limits.REQUESTS + Limits.REQUESTS_AT_ONCE) {
             return Optional.of(Instant.MIN);
         }
-        for (var oldest : answers.oldestFirst()) {
+        for (var oldest : results.oldestFirst()) {
             return Optional.of(
-                    answered(answers, oldest).at().plus(Limits.REQUEST_AGE).plus(Limits.REQUEST_AGE_SLACK));
+                    resultOf(results, oldest).at().plus(Limits.REQUEST_AGE).plus(Limits.REQUEST_AGE_SLACK));
         }
         return Optional.empty();
     }
 
     /** The newest revision whose results expire now, along with all earlier results. Empty if none are due. */
-    static Optional<Revision> through(Answers answers, Instant now) {
-        if (due(answers).filter(when -> !now.isBefore(when)).isEmpty()) {
+    static Optional<Revision> through(Answers results, Instant now) {
+        if (due(results).filter(when -> !now.isBefore(when)).isEmpty()) {
             return Optional.empty();
         }
         var through = Optional.<Revision>empty();
-        int left = answers.size();
-        for (var oldest : answers.oldestFirst()) {
-            var answered = answered(answers, oldest);
-            boolean old = !now.isBefore(answered.at().plus(Limits.REQUEST_AGE));
+        int left = results.size();
+        for (var oldest : results.oldestFirst()) {
+            var result = resultOf(results, oldest);
+            boolean old = !now.isBefore(result.at().plus(Limits.REQUEST_AGE));
             if (!old && left <= Limits.REQUESTS) {
                 break;
             }
-            through = Optional.of(answered.revision());
+            through = Optional.of(result.revision());
             left -= oldest.size();
         }
         return through;
     }
 
-    private static Answered answered(Answers answers, List<RequestId> together) {
-        return answers.get(together.getFirst()).orElseThrow();
+    private static Answered resultOf(Answers results, List<RequestId> together) {
+        return results.get(together.getFirst()).orElseThrow();
     }
 }

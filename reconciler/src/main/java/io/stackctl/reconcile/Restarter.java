@@ -23,14 +23,14 @@ final class Restarter implements Stage {
             for (var place : draft.roster(service).places()) {
                 for (var task : place.tasks()) {
                     if (!task.alive() && task.staying() && !Jobs.succeeded(task)) {
-                        mend(draft, service, place, task);
+                        replaceEnded(draft, service, place, task);
                     }
                 }
             }
         }
     }
 
-    private static void mend(Draft draft, Service service, Place place, Task ended) {
+    private static void replaceEnded(Draft draft, Service service, Place place, Task ended) {
         var closed = new Change.PutTask(TaskShutdown.out(ended, Desired.SHUTDOWN));
         var next = covered(place, ended) || superseded(draft, service, place, ended)
                 ? Optional.<Task>empty()
@@ -40,7 +40,7 @@ final class Restarter implements Stage {
         } else {
             draft.put(closed);
             if (ranOnce(draft, service, ended)) {
-                relieve(draft, service, place);
+                stopOutdated(draft, service, place);
             }
         }
     }
@@ -56,7 +56,7 @@ final class Restarter implements Stage {
      * Stops the outdated tasks that the completed task was meant to replace. If they stayed, they would be replaced
      * again and the work would run twice.
      */
-    private static void relieve(Draft draft, Service service, Place place) {
+    private static void stopOutdated(Draft draft, Service service, Place place) {
         for (var task : place.tasks()) {
             if (task.staying() && task.alive() && OutdatedTasks.is(draft, service, task)) {
                 draft.put(TaskShutdown.of(draft, task, Desired.SHUTDOWN));

@@ -52,7 +52,7 @@ final class RolloutMonitor {
     }
 
     /** Whether the rollout created this task. */
-    static boolean made(Draft draft, Service service, Progress.Rolling rolling, Task task) {
+    static boolean createdByRollout(Draft draft, Service service, Progress.Rolling rolling, Task task) {
         return task.born().compareTo(rolling.born()) >= 0 && !OutdatedTasks.is(draft, service, task);
     }
 
@@ -61,7 +61,7 @@ final class RolloutMonitor {
      * unless the restart policy lets tasks complete or runs them periodically.
      */
     static boolean endedEarly(Draft draft, Service service, Progress.Rolling rolling, Task task) {
-        if (!made(draft, service, rolling, task) || !againstTheRollout(draft, task)) {
+        if (!createdByRollout(draft, service, rolling, task) || !againstTheRollout(draft, task)) {
             return false;
         }
         var monitor = policy(draft, service, rolling).monitor();

@@ -26,12 +26,12 @@ final class RolloutOutcome {
     /** Returns the changes to the service and its stack after too many of its slots failed. */
     static List<Change> failed(
             Draft draft, Service service, Progress.Rolling rolling, Rollout policy, SlotRolloutStates slots) {
-        var culprit = slots.all().stream()
-                .flatMap(standing -> standing.failure().stream())
+        var failed = slots.all().stream()
+                .flatMap(slotState -> slotState.failure().stream())
                 .map(task -> task.id().value())
                 .findFirst()
                 .orElseThrow();
-        var cause = " due to failure or early termination of task " + culprit;
+        var cause = " due to failure or early termination of task " + failed;
         if (rolling.direction() == Progress.Direction.BACK) {
             return paused(draft, service, rolling, slots, "rollback paused" + cause);
         }
@@ -60,7 +60,7 @@ final class RolloutOutcome {
             Rollout policy,
             SlotRolloutStates slots,
             StartOrder.Unmet unmet) {
-        var why = "held back by " + unmet.words();
+        var why = "held back by " + unmet.describe();
         return RolloutMonitor.undoable(draft, service)
                 .filter(_ -> policy.onFailure() == Rollout.OnFailure.ROLLBACK)
                 .map(release -> ReleaseTransitions.failed(draft, release, service, why))
@@ -82,10 +82,10 @@ final class RolloutOutcome {
             Draft draft, Service service, Progress.Rolling rolling, SlotRolloutStates slots, String why) {
         var changes = new ArrayList<Change>();
         changes.add(new Change.PutService(service.with(new Progress.Paused(rolling.direction(), why, draft.now()))));
-        for (var standing : slots.all()) {
-            if (standing.stage() == SlotRolloutState.Stage.IN_WORK
-                    && standing.failure().isEmpty()) {
-                Replacement.notYetNeeded(draft, service, standing.place())
+        for (var slotState : slots.all()) {
+            if (slotState.stage() == SlotRolloutState.Stage.IN_WORK
+                    && slotState.failure().isEmpty()) {
+                Replacement.notYetNeeded(draft, service, slotState.place())
                         .forEach(task ->
                                 changes.add(new Change.PutTask(TaskShutdown.of(draft, task, Desired.SHUTDOWN))));
             }
@@ -114,14 +114,14 @@ final class RolloutOutcome {
     static Optional<Progress> whenDone(
             Draft draft, Service service, Progress.Rolling rolling, SlotRolloutStates slots) {
         boolean watches = slots.count(SlotRolloutState.Stage.WATCHED) > 0;
-        int hopeless = slots.count(SlotRolloutState.Stage.HOPELESS);
+        int failedForGood = slots.count(SlotRolloutState.Stage.FAILED_FOR_GOOD);
         // A job starts its last slots only when others have completed, so they never appear if those are stuck.
-        boolean more = hopeless == 0 && slots.all().size() < expected(draft, service);
-        if (watches || more || onlyOnNodesBehind(draft, service)) {
+        boolean more = failedForGood == 0 && slots.all().size() < expected(draft, service);
+        if (watches || more || onlyOnUnusableNodes(draft, service)) {
             return Optional.empty();
         }
-        if (hopeless > 0) {
-            return Optional.of(new Progress.Paused(rolling.direction(), words(hopeless, slots), draft.now()));
+        if (failedForGood > 0) {
+            return Optional.of(new Progress.Paused(rolling.direction(), describe(failedForGood, slots), draft.now()));
         }
         int outdated = slots.count(SlotRolloutState.Stage.OUTDATED);
         if (outdated > 0) {
@@ -136,7 +136,7 @@ final class RolloutOutcome {
      * Whether all eligible nodes of a global service are out of sync or have a full disk. Skipping them would complete a
      * rollout that did nothing.
      */
-    private static boolean onlyOnNodesBehind(Draft draft, Service service) {
+    private static boolean onlyOnUnusableNodes(Draft draft, Service service) {
         var spec = draft.spec(service);
         if (service.stopped() || !(spec.mode() instanceof Mode.Global || spec.mode() instanceof Mode.GlobalJob)) {
             return false;
@@ -172,12 +172,12 @@ final class RolloutOutcome {
         };
     }
 
-    private static String words(int hopeless, SlotRolloutStates slots) {
+    private static String describe(int failedForGood, SlotRolloutStates slots) {
         var example = slots.all().stream()
-                .filter(standing -> standing.stage() == SlotRolloutState.Stage.HOPELESS)
+                .filter(slotState -> slotState.stage() == SlotRolloutState.Stage.FAILED_FOR_GOOD)
                 .findFirst()
                 .orElseThrow();
-        var count = hopeless == 1 ? "1 task failed to start" : hopeless + " tasks failed to start";
+        var count = failedForGood == 1 ? "1 task failed to start" : failedForGood + " tasks failed to start";
         // The newest task may just be waiting to restart, so prefer the failed task's error.
         return count
                 + example.failure()

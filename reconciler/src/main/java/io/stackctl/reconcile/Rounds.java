@@ -38,7 +38,7 @@ final class Rounds {
     }
 
     /** Returns the next part of the agenda, which asks for another tick if there is more to examine. */
-    Agenda next(Agenda whole, ClusterState state, Observed observed) {
+    TickWork next(TickWork whole, ClusterState state, Observed observed) {
         if (reached.isEmpty()) {
             start = Optional.of(new Start(state, observed));
             timer = Optional.empty();
@@ -66,7 +66,7 @@ final class Rounds {
             reached = Optional.empty();
         }
         var wakeAt = more || changedSinceStart(state, observed) ? Optional.of(observed.now()) : timer;
-        return new Agenda(part, whole.sweeps(), wakeAt);
+        return new TickWork(part, whole.sweeps(), wakeAt);
     }
 
     /** Records the outcome of the latest part. A part that had more changes than fit is examined again. */

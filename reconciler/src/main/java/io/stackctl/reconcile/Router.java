@@ -32,8 +32,7 @@ final class Router implements Stage {
             case Serving.Leaving(var since, var deadline, var end) -> {
                 if (unreachable(draft, task)) {
                     draft.put(TaskShutdown.out(task, end));
-                } else if (since.compareTo(draft.followedEverywhere(service)) <= 0
-                        || passed(draft, service, deadline)) {
+                } else if (since.compareTo(draft.appliedEverywhere(service)) <= 0 || passed(draft, service, deadline)) {
                     drain(draft, service, task, end);
                 }
             }
@@ -47,13 +46,13 @@ final class Router implements Stage {
     }
 
     private static void admit(Draft draft, Service service, Task task, Serving.Pending pending) {
-        boolean asked = task.desired() == Desired.RUNNING || task.desired() == Desired.COMPLETE;
-        if (!asked || task.phase() != Phase.RUNNING || unfit(task) || draft.lost(task.node())) {
+        boolean requested = task.desired() == Desired.RUNNING || task.desired() == Desired.COMPLETE;
+        if (!requested || task.phase() != Phase.RUNNING || unfit(task) || draft.lost(task.node())) {
             if (pending.entering()) {
                 draft.put(task.serving(Serving.PENDING));
             }
         } else if (!passedOn(draft, service, task)
-                || (pending.entering() && draft.follows(task.node().orElseThrow(), pending.since()))) {
+                || (pending.entering() && draft.hasApplied(task.node().orElseThrow(), pending.since()))) {
             draft.put(task.serving(new Serving.In(draft.revision())));
         } else if (pending.entering()) {
             draft.keepAwake(service);

@@ -83,27 +83,28 @@ final class ScheduledRuns {
     private static void begin(Draft draft, Service service, Schedule schedule, List<Place> places) {
         var changes = new ArrayList<Change>();
         changes.add(new Change.PutService(service.due(next(draft, schedule, wall(draft)))));
-        var going = places.stream()
+        var stopping = places.stream()
                 .flatMap(place -> place.staying().stream())
                 .filter(Task::alive)
                 .toList();
         switch (schedule.overlap()) {
             case SKIP -> {
-                if (going.isEmpty()) {
+                if (stopping.isEmpty()) {
                     changes.add(run(draft, service, places));
                 }
             }
             case REPLACE -> {
-                going.forEach(task -> changes.add(new Change.PutTask(TaskShutdown.of(draft, task, Desired.SHUTDOWN))));
+                stopping.forEach(
+                        task -> changes.add(new Change.PutTask(TaskShutdown.of(draft, task, Desired.SHUTDOWN))));
                 // The new run takes the last run's slot and starts once that run has ended.
                 changes.add(
-                        going.isEmpty()
+                        stopping.isEmpty()
                                 ? run(draft, service, places)
                                 : new Change.PutTask(TaskFactory.fresh(
                                         draft,
                                         service,
-                                        going.getLast().slot(),
-                                        Optional.of(going.getLast().id()))));
+                                        stopping.getLast().slot(),
+                                        Optional.of(stopping.getLast().id()))));
             }
             case ALLOW -> changes.add(run(draft, service, places));
         }

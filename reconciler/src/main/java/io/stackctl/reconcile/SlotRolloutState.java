@@ -23,7 +23,7 @@ record SlotRolloutState(Place place, Stage stage, Optional<Task> failure) {
         /** The slot needs no further work. */
         DONE,
         /** The slot will not serve under this spec: its restarts are exhausted or its progress deadline has passed. */
-        HOPELESS,
+        FAILED_FOR_GOOD,
         /** The slot cannot be updated now because its node accepts no tasks. It is updated later. */
         LEFT_OUT
     }

@@ -30,23 +30,23 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
 
     int count(SlotRolloutState.Stage stage) {
         int count = 0;
-        for (var standing : all) {
-            count += standing.stage() == stage ? 1 : 0;
+        for (var slotState : all) {
+            count += slotState.stage() == stage ? 1 : 0;
         }
         return count;
     }
 
     int failed() {
         int count = 0;
-        for (var standing : all) {
-            count += standing.failure().isPresent() ? 1 : 0;
+        for (var slotState : all) {
+            count += slotState.failure().isPresent() ? 1 : 0;
         }
         return count;
     }
 
     List<Place> at(SlotRolloutState.Stage stage) {
         return all.stream()
-                .filter(standing -> standing.stage() == stage)
+                .filter(slotState -> slotState.stage() == stage)
                 .map(SlotRolloutState::place)
                 .toList();
     }
@@ -72,7 +72,7 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
     /** Classifies a slot that has an up-to-date task. {@code mixed} is true if it also has an outdated task. */
     private static SlotRolloutState current(
             Draft draft, Service service, Progress.Rolling rolling, Place place, Task task, boolean mixed) {
-        boolean made = RolloutMonitor.made(draft, service, rolling, task);
+        boolean created = RolloutMonitor.createdByRollout(draft, service, rolling, task);
         boolean serves = serves(draft, service, task);
         if (!serves && waitsForItsNode(draft, service, place)) {
             return new SlotRolloutState(place, SlotRolloutState.Stage.LEFT_OUT, Optional.empty());
@@ -80,32 +80,34 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
         boolean overdue = !serves && overdue(draft, service, rolling, task);
         // A one-shot service may need several attempts, as its restart policy allows.
         boolean oneShot = ProjectLifecycle.isOneShot(draft.spec(service));
-        boolean failed = made && ((task.attempts().early() > 0 && !oneShot) || overdue);
+        boolean failed = created && ((task.attempts().early() > 0 && !oneShot) || overdue);
         var failure =
                 failed ? tried(draft, service, rolling, place).or(() -> Optional.of(task)) : Optional.<Task>empty();
         if (Jobs.succeeded(task)) {
             return new SlotRolloutState(place, SlotRolloutState.Stage.DONE, Optional.empty());
         }
         if (overdue) {
-            return new SlotRolloutState(place, SlotRolloutState.Stage.HOPELESS, failure);
+            return new SlotRolloutState(place, SlotRolloutState.Stage.FAILED_FOR_GOOD, failure);
         }
         if (!mixed && task.rests(draft.now())) {
             // The task was created when the previous run ended, so the update delay for the next slot counts from
             // then.
             var next = task.createdAt()
                     .plus(RolloutMonitor.policy(draft, service, rolling).delay());
-            boolean over = !made || passed(draft, service, next);
+            boolean over = !created || passed(draft, service, next);
             return new SlotRolloutState(
                     place, over ? SlotRolloutState.Stage.DONE : SlotRolloutState.Stage.IN_WORK, failure);
         }
         boolean job = draft.spec(service).mode().job();
         if (serves && !mixed && !job && !oneShot) {
             return new SlotRolloutState(
-                    place, made ? afterService(draft, service, rolling, task) : SlotRolloutState.Stage.DONE, failure);
+                    place,
+                    created ? afterService(draft, service, rolling, task) : SlotRolloutState.Stage.DONE,
+                    failure);
         }
         return new SlotRolloutState(
                 place,
-                failed || (!made && !mixed) ? SlotRolloutState.Stage.WATCHED : SlotRolloutState.Stage.IN_WORK,
+                failed || (!created && !mixed) ? SlotRolloutState.Stage.WATCHED : SlotRolloutState.Stage.IN_WORK,
                 failure);
     }
 
@@ -115,7 +117,7 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
      */
     private static boolean waitsForItsNode(Draft draft, Service service, Place place) {
         return place.slot() instanceof Slot.OnNode(var node)
-                && draft.behind(node)
+                && draft.outOfSync(node)
                 && !draft.spec(service).mode().job();
     }
 
@@ -136,12 +138,12 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
             Draft draft, Service service, Progress.Rolling rolling, Place place, Task task) {
         // A one-shot service is monitored until it ends.
         boolean early = ProjectLifecycle.isOneShot(draft.spec(service))
-                ? task.phase().failure() && RolloutMonitor.made(draft, service, rolling, task)
+                ? task.phase().failure() && RolloutMonitor.createdByRollout(draft, service, rolling, task)
                 : task.attempts().early() > 0 || RolloutMonitor.endedEarly(draft, service, rolling, task);
         boolean well = task.phase() == Phase.COMPLETE && !early;
         return new SlotRolloutState(
                 place,
-                well ? SlotRolloutState.Stage.DONE : SlotRolloutState.Stage.HOPELESS,
+                well ? SlotRolloutState.Stage.DONE : SlotRolloutState.Stage.FAILED_FOR_GOOD,
                 early ? Optional.of(task) : Optional.empty());
     }
 
@@ -156,7 +158,7 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
     private static Optional<Task> tried(Draft draft, Service service, Progress.Rolling rolling, Place place) {
         Optional<Task> tried = Optional.empty();
         for (var task : place.tasks()) {
-            if (!task.alive() && RolloutMonitor.made(draft, service, rolling, task)) {
+            if (!task.alive() && RolloutMonitor.createdByRollout(draft, service, rolling, task)) {
                 tried = Optional.of(task);
             }
         }
@@ -175,7 +177,7 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
     private static boolean serves(Draft draft, Service service, Task task) {
         return task.alive()
                 && task.serving() instanceof Serving.In(var since)
-                && since.compareTo(draft.followedEverywhere(service)) <= 0;
+                && since.compareTo(draft.appliedEverywhere(service)) <= 0;
     }
 
     /**
@@ -200,7 +202,7 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
         }
         return !(task.serving() instanceof Serving.In)
                 && (nextTooLate || passed(draft, service, limit))
-                && !new StartOrder(draft).waitsWithHope(service, task);
+                && !new StartOrder(draft).waitsForStartingDependency(service, task);
     }
 
     private static Instant later(Instant a, Instant b) {

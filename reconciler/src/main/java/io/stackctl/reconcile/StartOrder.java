@@ -34,7 +34,7 @@ import java.util.TreeSet;
  */
 final class StartOrder {
     private final Draft draft;
-    private final SortedMap<ServiceId, Optional<Unmet>> answers = new TreeMap<>();
+    private final SortedMap<ServiceId, Optional<Unmet>> cache = new TreeMap<>();
     private final SortedMap<StackId, ProjectOrder> projects = new TreeMap<>();
     private Optional<SortedMap<String, Service>> byName = Optional.empty();
 
@@ -46,7 +46,7 @@ final class StartOrder {
     /** A dependency whose condition is not met. */
     record Unmet(Service service, String shortName, Condition condition) {
         /** The dependency and its condition, in compose file syntax. */
-        String words() {
+        String describe() {
             return "depends_on " + shortName + ": "
                     + switch (condition) {
                         case STARTED -> "service_started";
@@ -79,13 +79,13 @@ final class StartOrder {
         if (draft.spec(service).dependencies().isEmpty()) {
             return Optional.empty();
         }
-        var known = answers.get(service.id());
+        var known = cache.get(service.id());
         if (known == null) {
             var project = project(service);
             known = project.isPresent()
                     ? project.get().unmet(service)
                     : unmet(service).filter(_ -> !started(service));
-            answers.put(service.id(), known);
+            cache.put(service.id(), known);
         }
         return known;
     }
@@ -94,7 +94,7 @@ final class StartOrder {
      * Whether the task's wait should not count as a failure: its dependency is still rolling out, or has come up since
      * the last check, so the task starts in this tick.
      */
-    boolean waitsWithHope(Service service, Task task) {
+    boolean waitsForStartingDependency(Service service, Task task) {
         if (task.desired() != Desired.READY
                 || draft.spec(service).dependencies().isEmpty()) {
             return false;
@@ -123,7 +123,7 @@ final class StartOrder {
             var other = find(service, wanted.getKey());
             if (other.isPresent()
                     && !met(other.get(), wanted.getValue())
-                    && !leadsTo(other.get(), service, new TreeSet<>())) {
+                    && !waitsFor(other.get(), service, new TreeSet<>())) {
                 return Optional.of(new Unmet(other.get(), wanted.getKey(), wanted.getValue()));
             }
         }
@@ -139,7 +139,7 @@ final class StartOrder {
     }
 
     /** Whether {@code from} has not started and waits for {@code to}, directly or transitively. */
-    private boolean leadsTo(Service from, Service to, Set<ServiceId> seen) {
+    private boolean waitsFor(Service from, Service to, Set<ServiceId> seen) {
         if (from.id().equals(to.id())) {
             return true;
         }
@@ -148,7 +148,7 @@ final class StartOrder {
         }
         for (var wanted : draft.spec(from).dependencies().orElseThrow().on().entrySet()) {
             var next = find(from, wanted.getKey());
-            if (next.isPresent() && !met(next.get(), wanted.getValue()) && leadsTo(next.get(), to, seen)) {
+            if (next.isPresent() && !met(next.get(), wanted.getValue()) && waitsFor(next.get(), to, seen)) {
                 return true;
             }
         }

@@ -52,12 +52,12 @@ final class Starter implements Stage {
         if (draft.now().isBefore(task.notBefore())) {
             draft.wakeAt(service, task.notBefore());
         } else if (leased.isPresent() && draft.lost(leased.get().node())) {
-            hold(draft, service, task, Leases.words(draft, leased.get()));
+            hold(draft, service, task, Leases.describe(draft, leased.get()));
         } else if (leased.isPresent()) {
             return; // Its agent will report when it ends.
         } else if (task.after().isPresent() ? free(draft, place, task) : placedOrAlone(place, task)) {
             var obstacle = order.holding(service, place, task)
-                    .map(StartOrder.Unmet::words)
+                    .map(StartOrder.Unmet::describe)
                     .or(() -> writers.obstacle(task))
                     .or(() -> NamespaceJoins.obstacle(draft, task));
             if (obstacle.isPresent()) {

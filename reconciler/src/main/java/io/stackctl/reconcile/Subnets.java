@@ -37,7 +37,7 @@ final class Subnets {
                 continue;
             }
             var state = draft.state();
-            if (!asksForIpv6(state, network)) {
+            if (!needsIpv6(state, network)) {
                 give(draft, network);
             } else {
                 Ipv6Subnets.free(state, network).ifPresent(ipv6 -> give(draft, network.with(ipv6)));
@@ -45,7 +45,7 @@ final class Subnets {
         }
     }
 
-    private static boolean asksForIpv6(ClusterState state, Network network) {
+    private static boolean needsIpv6(ClusterState state, Network network) {
         return network.spec().ipv6().isPresent() && state.settings().givesIpv6();
     }
 
@@ -113,8 +113,8 @@ final class Subnets {
                 .or(() -> network.spec()
                         .ipv6()
                         .flatMap(NetworkSpec.Ipv6Pool::subnet)
-                        .flatMap(asked -> Ipv6Subnets.user(state, asked)
-                                .map(other -> asked + " overlaps network " + other.name() + " ("
+                        .flatMap(requested -> Ipv6Subnets.user(state, requested)
+                                .map(other -> requested + " overlaps network " + other.name() + " ("
                                         + other.ipv6().orElseThrow() + ")")))
                 .orElseGet(() -> "all address pools of the cluster are in use" + byNodes(state));
     }

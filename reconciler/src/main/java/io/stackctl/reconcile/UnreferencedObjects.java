@@ -28,7 +28,7 @@ final class UnreferencedObjects {
         var unused = new ArrayList<SpecKey>();
         var kept = new TreeMap<ServiceId, SortedSet<SpecKey>>();
         draft.state().specs().forEach((key, _) -> {
-            if (draft.looksAt(key.service())
+            if (draft.examines(key.service())
                     && !kept.computeIfAbsent(key.service(), id -> inUse(draft, id))
                             .contains(key)) {
                 unused.add(key);
@@ -71,7 +71,7 @@ final class UnreferencedObjects {
     /** Deletes networks that are being removed once their last task has ended, and the gateways of removed nodes. */
     static void networks(Draft draft) {
         var inUse = new TreeSet<NetworkId>();
-        boolean looked = false;
+        boolean examined = false;
         // Hashed, because there is about one gateway per task.
         var nodes = new LinkedHashSet<NodeId>();
         draft.state().nodes().forEach(node -> nodes.add(node.id()));
@@ -83,9 +83,9 @@ final class UnreferencedObjects {
             boolean ownerLeft =
                     network.stack().isPresent() && stack.map(Stack::removing).orElse(true);
             if (network.removing() || ownerLeft) {
-                if (!looked) {
+                if (!examined) {
                     collect(draft, inUse);
-                    looked = true;
+                    examined = true;
                 }
                 boolean wanted =
                         stack.isPresent() && hasServices(draft, stack.get().id());
@@ -96,7 +96,7 @@ final class UnreferencedObjects {
                 dropGateways(draft, network);
             }
         }
-        if (looked) {
+        if (examined) {
             draft.sweepAgain();
         }
     }
@@ -177,7 +177,7 @@ final class UnreferencedObjects {
         for (var secret : draft.state().secrets()) {
             if (secret.stack().isPresent()
                     && draft.reconciles(secret.stack())
-                    && ripe(draft, secret.createdAt())
+                    && isOldEnough(draft, secret.createdAt())
                     && !references.to(secret)) {
                 draft.put(new Change.RemoveSecret(secret.id()));
             }
@@ -185,14 +185,14 @@ final class UnreferencedObjects {
         for (var config : draft.state().configs()) {
             if (config.stack().isPresent()
                     && draft.reconciles(config.stack())
-                    && ripe(draft, config.createdAt())
+                    && isOldEnough(draft, config.createdAt())
                     && !references.to(config)) {
                 draft.put(new Change.RemoveConfig(config.id()));
             }
         }
     }
 
-    private static boolean ripe(Draft draft, Instant createdAt) {
+    private static boolean isOldEnough(Draft draft, Instant createdAt) {
         var when = createdAt.plus(Limits.UNUSED_CONTENT_AGE);
         if (draft.now().isBefore(when)) {
             draft.wakeAt(when);
@@ -202,9 +202,9 @@ final class UnreferencedObjects {
     }
 
     /** Removes request results that no client will retry. */
-    static void answers(Draft draft) {
-        var answers = draft.state().requests();
-        RequestExpiry.through(answers, draft.now()).ifPresent(through -> draft.put(new Change.RemoveAnswers(through)));
+    static void expireRequestResults(Draft draft) {
+        var results = draft.state().requests();
+        RequestExpiry.through(results, draft.now()).ifPresent(through -> draft.put(new Change.RemoveAnswers(through)));
         RequestExpiry.due(draft.state().requests()).ifPresent(draft::wakeAt);
     }
 }

@@ -58,7 +58,7 @@ final class Updater implements Stage {
         var unmet = awaited(draft, order, service, slots, allowed);
         if (unmet.isPresent()) {
             draft.keepAwake(service);
-            if (order.project(service).orElseThrow().hopeless(service, rolling, unmet.get())) {
+            if (order.project(service).orElseThrow().cannotSucceed(service, rolling, unmet.get())) {
                 draft.put(RolloutOutcome.dependencyFailed(draft, service, rolling, policy, slots, unmet.get()));
             }
             return;
@@ -112,7 +112,7 @@ final class Updater implements Stage {
                 && !paused.asked()
                 && rolling.direction() == Progress.Direction.FORWARD
                 && policy.onFailure() == Rollout.OnFailure.ROLLBACK
-                && slots.count(SlotRolloutState.Stage.HOPELESS) > tolerated(service, rolling, policy)) {
+                && slots.count(SlotRolloutState.Stage.FAILED_FOR_GOOD) > tolerated(service, rolling, policy)) {
             var release = RolloutMonitor.undoable(draft, service);
             if (release.isPresent()) {
                 return ReleaseTransitions.failed(draft, release.get(), service, paused.why());

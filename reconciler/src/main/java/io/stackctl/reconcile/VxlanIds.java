@@ -26,8 +26,8 @@ final class VxlanIds {
                     && reachesNodes(network)
                     && draft.reconciles(network.stack())) {
                 free(draft.state())
-                        .ifPresent(
-                                id -> draft.put(new Change.PutNetwork(network.with(made(draft.state(), network, id)))));
+                        .ifPresent(id ->
+                                draft.put(new Change.PutNetwork(network.with(newVxlan(draft.state(), network, id)))));
             }
         }
     }
@@ -63,7 +63,7 @@ final class VxlanIds {
         return Optional.empty();
     }
 
-    private static Vxlan made(ClusterState state, Network network, int id) {
+    private static Vxlan newVxlan(ClusterState state, Network network, int id) {
         boolean encrypted = state.settings().encrypts() && network.spec().encrypted();
         return new Vxlan(id, mtu(state, encrypted ? Vxlan.WIREGUARD_OVERHEAD : 0), encrypted);
     }

@@ -11,7 +11,7 @@ import java.util.TreeSet;
  */
 final class WakeConditions {
     private final TreeMap<ServiceId, Instant> byService = new TreeMap<>();
-    private final TreeSet<ServiceId> onSights = new TreeSet<>();
+    private final TreeSet<ServiceId> onNodeSync = new TreeSet<>();
     private final TreeSet<ServiceId> everyTick = new TreeSet<>();
     private Optional<Instant> cluster = Optional.empty();
 
@@ -23,8 +23,8 @@ final class WakeConditions {
         cluster = earliest(cluster, Optional.of(when));
     }
 
-    void onSights(ServiceId service) {
-        onSights.add(service);
+    void onNodeSync(ServiceId service) {
+        onNodeSync.add(service);
     }
 
     void keepAwake(ServiceId service) {
@@ -35,8 +35,8 @@ final class WakeConditions {
         return Optional.ofNullable(byService.get(service));
     }
 
-    boolean dependsOnSights(ServiceId service) {
-        return onSights.contains(service);
+    boolean dependsOnNodeSync(ServiceId service) {
+        return onNodeSync.contains(service);
     }
 
     boolean staysAwake(ServiceId service) {

@@ -48,7 +48,7 @@ final class Writers {
         }
     }
 
-    private record Rival(Task task, WrittenStorage storage, int precedence) {}
+    private record OtherWriter(Task task, WrittenStorage storage, int precedence) {}
 
     private final Draft draft;
     private final Map<SpecKey, Map<String, Rank>> ranks = new TreeMap<>();
@@ -62,10 +62,10 @@ final class Writers {
     /** Why the task must not start yet; empty if no rival is in its way. */
     Optional<String> obstacle(Task task) {
         return rivals(task)
-                .filter(rival -> mayRun(rival.task()) || (rival.precedence() > 0 && isAboutToRun(rival.task())))
+                .filter(other -> mayRun(other.task()) || (other.precedence() > 0 && isAboutToRun(other.task())))
                 .findFirst()
-                .map(rival -> WAIT + rival.storage().description() + ", which service "
-                        + service(rival.task()).name() + " writes");
+                .map(other -> WAIT + other.storage().description() + ", which service "
+                        + service(other.task()).name() + " writes");
     }
 
     /** Whether a rival may ever outrank the task while its service and stack stay as they are. */
@@ -77,8 +77,8 @@ final class Writers {
     /** Whether a rival of higher rank is prepared and waits only for the storage. A missing image then stops nothing. */
     boolean mustYield(Task task) {
         return rivals(task)
-                .filter(rival -> rival.precedence() > 0)
-                .map(Rival::task)
+                .filter(otherWriter -> otherWriter.precedence() > 0)
+                .map(OtherWriter::task)
                 .anyMatch(other -> other.desired() == Desired.READY && other.phase() == Phase.READY && waits(other));
     }
 
@@ -96,7 +96,7 @@ final class Writers {
         return task.staying() && (task.phase() == Phase.READY || task.after().isPresent());
     }
 
-    private Stream<Rival> rivals(Task task) {
+    private Stream<OtherWriter> rivals(Task task) {
         return WrittenStorage.of(draft.spec(task), task.slot()).stream().flatMap(storage -> {
             var own = rank(task, storage);
             return index().getOrDefault(storage.name(), new TreeMap<>()).entrySet().stream()
@@ -106,7 +106,8 @@ final class Writers {
                     .flatMap(key -> draft.state().tasks().get(key).stream())
                     .filter(other -> mayMeet(task, other, storage))
                     .filter(other -> compete(task, own, other, rank(other, storage), storage))
-                    .map(other -> new Rival(other, storage, rank(other, storage).compareTo(own)));
+                    .map(other ->
+                            new OtherWriter(other, storage, rank(other, storage).compareTo(own)));
         });
     }
 

@@ -16,7 +16,7 @@ public final class JoinedChange {
     }
 
     /** The message is the only mark, which keeps a release readable in every log format. */
-    static boolean made(StackRevision revision) {
+    static boolean isMarked(StackRevision revision) {
         return revision.message().startsWith(PREFIX) && revision.message().endsWith(DURING + (revision.number() - 1));
     }
 }

@@ -97,7 +97,7 @@ public record Release(ClusterState cluster, Stack stack, StackRevision revision)
 
     private Rollout.OnFailure requestedAction(ServiceSpec spec) {
         return revision.onFailure()
-                .map(asked -> switch (asked) {
+                .map(requested -> switch (requested) {
                     case ROLLBACK -> Rollout.OnFailure.ROLLBACK;
                     case PAUSE -> Rollout.OnFailure.PAUSE;
                     case KEEP -> Rollout.OnFailure.CONTINUE;
@@ -178,7 +178,7 @@ public record Release(ClusterState cluster, Stack stack, StackRevision revision)
                 ports.addAll(same.get().ports());
             } else if (gap
                     ? !(ports.isEmpty() && taken.isEmpty())
-                    : !JoinedChange.made(next)
+                    : !JoinedChange.isMarked(next)
                             && taken.stream().anyMatch(port -> ports.stream().anyMatch(port::overlaps))) {
                 return true;
             }

@@ -14,18 +14,23 @@ final class NodeCandidate implements Comparable<NodeCandidate> {
     private final NodeLoad load;
     private final ServiceLoad service;
     private final int failures;
-    private final boolean secluded;
+    private final boolean lacksEncryption;
     private final boolean impaired;
     private int serviceTasks;
 
     /**
-     * {@code secluded} is true if a task on this node could not reach other nodes on one of the service's networks.
+     * {@code lacksEncryption} is true if a task on this node could not reach other nodes on one of the service's networks.
      * Such a node is the last choice, because all later tasks would have to run on it too.
      */
     NodeCandidate(
-            NodeLoad load, ServiceLoad service, int serviceTasks, int failures, boolean secluded, boolean impaired) {
+            NodeLoad load,
+            ServiceLoad service,
+            int serviceTasks,
+            int failures,
+            boolean lacksEncryption,
+            boolean impaired) {
         this.impaired = impaired;
-        this.secluded = secluded;
+        this.lacksEncryption = lacksEncryption;
         this.load = load;
         this.service = service;
         this.serviceTasks = serviceTasks;
@@ -46,7 +51,7 @@ final class NodeCandidate implements Comparable<NodeCandidate> {
 
     /** Whether nothing speaks against the node except its load. */
     boolean preferred() {
-        return !secluded && failures == 0 && !impaired;
+        return !lacksEncryption && failures == 0 && !impaired;
     }
 
     void take(Demand demand) {
@@ -57,8 +62,8 @@ final class NodeCandidate implements Comparable<NodeCandidate> {
 
     @Override
     public int compareTo(NodeCandidate other) {
-        if (secluded != other.secluded) {
-            return secluded ? 1 : -1;
+        if (lacksEncryption != other.lacksEncryption) {
+            return lacksEncryption ? 1 : -1;
         }
         if (failures != other.failures) {
             return Integer.compare(failures, other.failures);

@@ -49,7 +49,7 @@ public final class Rebalance {
                                 && task.phase() == Phase.RUNNING
                                 && task.node().isPresent())
                         .sorted(Comparator.comparing(Task::slot).reversed())
-                        .forEach(rebalance::look);
+                        .forEach(rebalance::consider);
             }
         }
         return List.copyOf(rebalance.moves);
@@ -85,7 +85,7 @@ public final class Rebalance {
                         .findFirst());
     }
 
-    private void look(Task task) {
+    private void consider(Task task) {
         if (!(task.slot() instanceof Slot.Replica)) {
             return;
         }

@@ -24,16 +24,16 @@ final class ServiceCandidates {
                 service,
                 service.tasks(node.index()),
                 service.failures(version, node.index()),
-                isSecluded(node),
+                lacksEncryption(node),
                 impaired.get(node.index()));
     }
 
     /** Whether the node ranks by its load alone: it is not avoided, and the service has had no task or failure there. */
     boolean isFresh(NodeLoad node) {
-        return !service.hasUsed(node.index()) && !isSecluded(node) && !impaired.get(node.index());
+        return !service.hasUsed(node.index()) && !lacksEncryption(node) && !impaired.get(node.index());
     }
 
-    private boolean isSecluded(NodeLoad node) {
+    private boolean lacksEncryption(NodeLoad node) {
         return encrypted && !node.node().encrypts();
     }
 }

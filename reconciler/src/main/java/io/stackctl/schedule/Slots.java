@@ -72,9 +72,9 @@ public record Slots(List<Place> kept, List<Place> surplus, List<Slot> missing, i
         var surplus = new ArrayList<Place>();
         int ended = 0;
         for (var place : places.reversed()) {
-            boolean goesOn = place.staying().stream().anyMatch(Task::alive);
-            ended += goesOn || !place.inUse() ? 0 : 1;
-            (place.inUse() && (goesOn || ended <= keep) ? kept : surplus).add(place);
+            boolean continues = place.staying().stream().anyMatch(Task::alive);
+            ended += continues || !place.inUse() ? 0 : 1;
+            (place.inUse() && (continues || ended <= keep) ? kept : surplus).add(place);
         }
         return new Slots(kept.reversed(), surplus, List.of(), kept.size());
     }

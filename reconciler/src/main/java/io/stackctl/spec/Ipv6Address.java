@@ -64,8 +64,8 @@ public record Ipv6Address(long high, long low) implements Comparable<Ipv6Address
 
     private int group(int index) {
         long half = index < GROUPS / 2 ? high : low;
-        int behind = GROUPS / 2 - 1 - index % (GROUPS / 2);
-        return (int) (half >>> (GROUP_BITS * behind)) & GROUP;
+        int trailing = GROUPS / 2 - 1 - index % (GROUPS / 2);
+        return (int) (half >>> (GROUP_BITS * trailing)) & GROUP;
     }
 
     @Override

@@ -41,8 +41,8 @@ public sealed interface MountSpec {
 
         /** The driver that the engine uses to create the volume, with the default filled in. */
         public Driver maker() {
-            var said = driver.orElseGet(() -> new Driver("", Immutable.emptyMap()));
-            return said.name().isEmpty() ? new Driver(LOCAL, said.options()) : said;
+            var declared = driver.orElseGet(() -> new Driver("", Immutable.emptyMap()));
+            return declared.name().isEmpty() ? new Driver(LOCAL, declared.options()) : declared;
         }
 
         /**
@@ -50,10 +50,10 @@ public sealed interface MountSpec {
          * count, because it may be shared storage.
          */
         public boolean onNodeDisk() {
-            var maker = maker();
+            var origin = maker();
             return name.isPresent()
-                    && maker.name().equals(LOCAL)
-                    && !maker.options().containsKey("device");
+                    && origin.name().equals(LOCAL)
+                    && !origin.options().containsKey("device");
         }
 
         /** Whether tasks may move away from the data, as they may from a cache. */

@@ -31,7 +31,7 @@ final class Comparisons {
 
     private static List<Value> pair(String name, List<Value> arguments, int atMost) {
         if (arguments.size() < 2 || arguments.size() > atMost) {
-            throw Functions.wrong(name, "missing argument for comparison");
+            throw Functions.callError(name, "missing argument for comparison");
         }
         return arguments;
     }
@@ -56,6 +56,6 @@ final class Comparisons {
         if (a instanceof Value.Decimal(var left) && b instanceof Value.Decimal(var right)) {
             return Double.compare(left, right);
         }
-        throw Functions.wrong(name, "incompatible types for comparison");
+        throw Functions.callError(name, "incompatible types for comparison");
     }
 }

@@ -51,8 +51,8 @@ final class Evaluator {
         var evaluator = new Evaluator(functions, data, true, work);
         try {
             evaluator.walk(nodes, data);
-        } catch (TemplateException mistake) {
-            throw mistake.at(evaluator.line);
+        } catch (TemplateException error) {
+            throw error.at(evaluator.line);
         }
         return evaluator.out.toString();
     }
@@ -234,14 +234,14 @@ final class Evaluator {
         return switch (operand) {
             case Operand.Literal(var value) -> value;
             case Operand.Function(var name) -> call(name, List.of(), dot, Optional.empty());
-            case Operand.Dot(var names) -> follow(dot, names);
+            case Operand.Dot(var names) -> resolvePath(dot, names);
             case Operand.Variable(var name, var names) ->
-                follow(variables.get(find(name)).value(), names);
-            case Operand.Group(var pipeline, var names) -> follow(value(pipeline, dot), names);
+                resolvePath(variables.get(find(name)).value(), names);
+            case Operand.Group(var pipeline, var names) -> resolvePath(value(pipeline, dot), names);
         };
     }
 
-    private Value follow(Value from, List<String> names) {
+    private Value resolvePath(Value from, List<String> names) {
         Value at = from;
         for (String name : names) {
             at = field(at, name);

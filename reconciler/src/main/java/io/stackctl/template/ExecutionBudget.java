@@ -19,9 +19,9 @@ final class ExecutionBudget {
     }
 
     /** Charges for a value that was produced or used as an input. */
-    Value spend(Value made) {
+    Value spend(Value created) {
         spend(
-                switch (made) {
+                switch (created) {
                     case Value.Text(var text) -> 1 + text.length();
                     case Value.Items(var items) -> 1 + (long) PER_ITEM * items.size();
                     case Value.Whole _,
@@ -33,6 +33,6 @@ final class ExecutionBudget {
                             Value.Absent _,
                             Value.Nothing _ -> 1;
                 });
-        return made;
+        return created;
     }
 }

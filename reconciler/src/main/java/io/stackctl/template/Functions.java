@@ -78,7 +78,7 @@ final class Functions {
                     Value.Flag _,
                     Value.Method _,
                     Value.Absent _,
-                    Value.Nothing _ -> throw wrong("len", "len of type " + of.kind());
+                    Value.Nothing _ -> throw callError("len", "len of type " + of.kind());
         };
     }
 
@@ -95,7 +95,7 @@ final class Functions {
                         Value.Struct _,
                         Value.Method _,
                         Value.Absent _,
-                        Value.Nothing _ -> throw wrong("index", "can't index item of this type");
+                        Value.Nothing _ -> throw callError("index", "can't index item of this type");
             };
         }
         return at;
@@ -109,7 +109,7 @@ final class Functions {
         int from = arguments.size() > 1 ? position("slice", arguments.get(1), size) : 0;
         int to = arguments.size() > 2 ? position("slice", arguments.get(2), size) : size;
         if (from > to) {
-            throw wrong("slice", "invalid slice index: " + from + " > " + to);
+            throw callError("slice", "invalid slice index: " + from + " > " + to);
         }
         return of instanceof Value.Items(var items)
                 ? new Value.Items(items.subList(from, to))
@@ -120,7 +120,7 @@ final class Functions {
         if (value instanceof Value.Whole(var number) && number >= 0 && number <= last) {
             return (int) number;
         }
-        throw wrong(
+        throw callError(
                 function,
                 value instanceof Value.Whole(var number)
                         ? "index out of range: " + number
@@ -161,7 +161,7 @@ final class Functions {
                     text("join", arguments.get(1)),
                     items.stream().map(Value::text).toList()));
         }
-        throw wrong("join", "expected a list");
+        throw callError("join", "expected a list");
     }
 
     private static String title(String text) {
@@ -170,7 +170,7 @@ final class Functions {
 
     private static Value pad(List<Value> arguments) {
         if (arguments.size() != 3) {
-            throw wrong("pad", "wrong number of args for pad: want 3 got " + arguments.size());
+            throw callError("pad", "wrong number of args for pad: want 3 got " + arguments.size());
         }
         String text = text("pad", arguments.getFirst());
         return Value.of(
@@ -190,19 +190,19 @@ final class Functions {
         if (value instanceof Value.Whole(var number) && number >= 0 && number <= Printf.MAX_WIDTH) {
             return (int) number;
         }
-        throw wrong(function, "expected a small number, got type " + value.kind());
+        throw callError(function, "expected a small number, got type " + value.kind());
     }
 
     static Value one(String function, List<Value> arguments) {
         if (arguments.size() != 1) {
-            throw wrong(function, "wrong number of args for " + function + ": want 1 got " + arguments.size());
+            throw callError(function, "wrong number of args for " + function + ": want 1 got " + arguments.size());
         }
         return arguments.getFirst();
     }
 
     private static List<Value> two(String function, List<Value> arguments) {
         if (arguments.size() != 2) {
-            throw wrong(function, "wrong number of args for " + function + ": want 2 got " + arguments.size());
+            throw callError(function, "wrong number of args for " + function + ": want 2 got " + arguments.size());
         }
         return arguments;
     }
@@ -211,10 +211,10 @@ final class Functions {
         if (value instanceof Value.Text(var text)) {
             return text;
         }
-        throw wrong(function, "wrong type for value; expected string; got " + value.kind());
+        throw callError(function, "wrong type for value; expected string; got " + value.kind());
     }
 
-    static TemplateException wrong(String function, String message) {
+    static TemplateException callError(String function, String message) {
         return TemplateException.executing("error calling " + function + ": " + message);
     }
 }

@@ -50,9 +50,9 @@ final class GoStrings {
             if (from + digits <= inner.length() && Character.isValidCodePoint(code)) {
                 return code;
             }
-        } catch (NumberFormatException wrong) {
+        } catch (NumberFormatException invalid) {
             throw (TemplateException) TemplateException.parsing(line, "invalid syntax: bad escape")
-                    .initCause(wrong);
+                    .initCause(invalid);
         }
         throw TemplateException.parsing(line, "invalid syntax: bad escape");
     }

@@ -45,8 +45,8 @@ public final class GoTemplate {
         try {
             var _ = parse(text, functions);
             return Optional.empty();
-        } catch (TemplateException mistake) {
-            return Optional.of(mistake);
+        } catch (TemplateException error) {
+            return Optional.of(error);
         }
     }
 

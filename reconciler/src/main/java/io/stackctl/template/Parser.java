@@ -49,7 +49,7 @@ final class Parser {
                 nodes.add(new Node.Text(next().text()));
                 continue;
             }
-            if (peek().is(Kind.END) || peek(1).word("end") || peek(1).word("else")) {
+            if (peek().is(Kind.END) || peek(1).isIdentifier("end") || peek(1).isIdentifier("else")) {
                 depth--;
                 return nodes;
             }
@@ -90,8 +90,8 @@ final class Parser {
         var then = nodes();
         List<Node> otherwise = List.of();
         keyword(word);
-        if (next().word("else")) {
-            if (peek().word(word)) {
+        if (next().isIdentifier("else")) {
+            if (peek().isIdentifier(word)) {
                 next();
                 return node(word, condition, then, List.of(branch(word)));
             }
@@ -116,7 +116,7 @@ final class Parser {
         loops--;
         List<Node> otherwise = List.of();
         keyword("range");
-        if (next().word("else")) {
+        if (next().isIdentifier("else")) {
             expect(Kind.CLOSE, "else");
             otherwise = nodes();
             end("range");
@@ -136,7 +136,7 @@ final class Parser {
 
     private void end(String word) {
         keyword(word);
-        if (!next().word("end")) {
+        if (!next().isIdentifier("end")) {
             throw TemplateException.parsing(peek().line(), "expected end; found {{else}}");
         }
         expect(Kind.CLOSE, "end");

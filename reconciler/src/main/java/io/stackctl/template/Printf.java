@@ -34,7 +34,7 @@ final class Printf {
                 used++;
             }
             if (out.length() > MAX_LENGTH) {
-                throw Functions.wrong("printf", "the output is too long");
+                throw Functions.callError("printf", "the output is too long");
             }
         }
         out.append(format.substring(from));

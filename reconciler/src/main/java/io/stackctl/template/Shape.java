@@ -73,19 +73,19 @@ public sealed interface Shape {
 
         /** Returns the object annotated with this shape. */
         public Value.Struct of(Value.Struct object) {
-            var dressed = new LinkedHashMap<String, Value>();
-            object.fields().forEach((name, value) -> dressed.put(name, dressed(fields.get(name), value)));
-            return new Value.Struct(dressed, this);
+            var shaped = new LinkedHashMap<String, Value>();
+            object.fields().forEach((name, value) -> shaped.put(name, shaped(fields.get(name), value)));
+            return new Value.Struct(shaped, this);
         }
     }
 
-    private static Value dressed(@Nullable Shape shape, Value value) {
+    private static Value shaped(@Nullable Shape shape, Value value) {
         if (shape instanceof Struct struct && value instanceof Value.Struct object) {
             return struct.of(object);
         }
         if (shape instanceof Items(var element) && value instanceof Value.Items(var items)) {
             return new Value.Items(
-                    items.stream().map(item -> dressed(element, item)).toList());
+                    items.stream().map(item -> shaped(element, item)).toList());
         }
         return value;
     }

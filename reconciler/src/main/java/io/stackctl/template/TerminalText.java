@@ -10,7 +10,7 @@ public final class TerminalText {
     private static final char ESCAPE = 0x1b;
 
     /** Select Graphic Rendition: sets only colors and text attributes. */
-    private static final Pattern COLOUR = Pattern.compile("\\x1b\\[[0-9;:]{0,64}m");
+    private static final Pattern COLOR = Pattern.compile("\\x1b\\[[0-9;:]{0,64}m");
 
     private TerminalText() {}
 
@@ -50,7 +50,7 @@ public final class TerminalText {
         return (c >= 0x2028 && c <= 0x202e) || (c >= 0x2066 && c <= 0x2069);
     }
 
-    private static String escapeControls(String text, boolean keepColours) {
+    private static String escapeControls(String text, boolean keepColors) {
         var out = new StringBuilder();
         int copied = 0;
         for (int i = 0; i < text.length(); i++) {
@@ -59,9 +59,9 @@ public final class TerminalText {
                     || c == '\n'
                     || c == '\t'
                     || text.startsWith("\r\n", i)
-                    || (keepColours
+                    || (keepColors
                             && c == ESCAPE
-                            && COLOUR.matcher(text).region(i, text.length()).lookingAt());
+                            && COLOR.matcher(text).region(i, text.length()).lookingAt());
             if (!allowed) {
                 appendEscaped(out.append(text, copied, i), c);
                 copied = i + 1;

@@ -32,7 +32,7 @@ record Token(Kind kind, String text, boolean spaced, int line) {
         return kind == other;
     }
 
-    boolean word(String name) {
+    boolean isIdentifier(String name) {
         return kind == Kind.IDENTIFIER && text.equals(name);
     }
 }

@@ -85,16 +85,16 @@ public enum StackPhase {
         if (phases.contains(ROLLING)) {
             return ROLLING;
         }
-        return phases.contains(PAUSED) ? PAUSED : wentBack(stack) ? ROLLED_BACK : SETTLED;
+        return phases.contains(PAUSED) ? PAUSED : wasRolledBack(stack) ? ROLLED_BACK : SETTLED;
     }
 
     /** The reason for an automatic rollback, from the stack's history. Empty if there was none. */
     public static Optional<String> whyBack(Stack stack) {
-        return wentBack(stack) ? stack.current().map(StackRevision::message) : Optional.empty();
+        return wasRolledBack(stack) ? stack.current().map(StackRevision::message) : Optional.empty();
     }
 
     /** Whether the current revision is the rollback of a failed revision. */
-    private static boolean wentBack(Stack stack) {
+    private static boolean wasRolledBack(Stack stack) {
         var revisions = stack.revisions();
         return revisions.size() > 1
                 && revisions.getLast().restores().isPresent()

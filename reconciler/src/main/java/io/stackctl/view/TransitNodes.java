@@ -28,12 +28,14 @@ public record TransitNodes(
         SortedMap<Ipv4Address, String> keys,
         SortedSet<Ipv4Address> ipv6) {
     public TransitNodes(
-            SortedMap<Ipv4Address, String> ways, SortedSet<Ipv4Address> down, SortedMap<Ipv4Address, String> keys) {
-        this(ways, down, keys, Collections.emptySortedSet());
+            SortedMap<Ipv4Address, String> nodeAddresses,
+            SortedSet<Ipv4Address> down,
+            SortedMap<Ipv4Address, String> keys) {
+        this(nodeAddresses, down, keys, Collections.emptySortedSet());
     }
 
-    public TransitNodes(SortedMap<Ipv4Address, String> ways, SortedSet<Ipv4Address> down) {
-        this(ways, down, Immutable.emptyMap());
+    public TransitNodes(SortedMap<Ipv4Address, String> nodeAddresses, SortedSet<Ipv4Address> down) {
+        this(nodeAddresses, down, Immutable.emptyMap());
     }
 
     public TransitNodes {
@@ -44,13 +46,13 @@ public record TransitNodes(
     }
 
     static TransitNodes of(ClusterState state) {
-        var ways = new TreeMap<Ipv4Address, String>();
+        var nodeAddresses = new TreeMap<Ipv4Address, String>();
         var down = new TreeSet<Ipv4Address>();
         var keys = new TreeMap<Ipv4Address, String>();
         var ipv6 = new TreeSet<Ipv4Address>();
         for (var node : state.nodes()) {
             node.transit().ifPresent(own -> {
-                Endpoints.address(state, node.id()).ifPresent(address -> ways.put(own, address));
+                Endpoints.address(state, node.id()).ifPresent(address -> nodeAddresses.put(own, address));
                 if (isDown(state, node.id())) {
                     down.add(own);
                 }
@@ -63,7 +65,7 @@ public record TransitNodes(
                 }
             });
         }
-        return new TransitNodes(ways, down, keys, ipv6);
+        return new TransitNodes(nodeAddresses, down, keys, ipv6);
     }
 
     /** Empty for a node without WireGuard. */

@@ -107,13 +107,13 @@ public record Zones(Table<NetworkId, Zone> byNetwork) {
                 if (DnsZone.isReserved(name)) {
                     return;
                 }
-                var behind = own.contains(name) ? List.of(address.orElseThrow()) : tasks;
+                var backends = own.contains(name) ? List.of(address.orElseThrow()) : tasks;
                 var host = name.startsWith(TASKS) ? name.substring(TASKS.length()) : name;
                 var fullName = service.map(Service::name).orElse("");
                 var holder = Optional.ofNullable(byFullName.get(host)).filter(_ -> !fullName.equalsIgnoreCase(host));
                 if (holder.isEmpty()) {
                     toTasks.merge(name, tasks, Zones::joined);
-                    toServices.merge(name, behind, Zones::joined);
+                    toServices.merge(name, backends, Zones::joined);
                 }
                 // A standalone service named db must not take the queries of a stack for its own db.
                 stack.filter(of -> holder.isEmpty()
@@ -122,7 +122,7 @@ public record Zones(Table<NetworkId, Zone> byNetwork) {
                         .map(of -> DnsZone.ofStack(name, of))
                         .ifPresent(ofStack -> {
                             toTasks.merge(ofStack, tasks, Zones::joined);
-                            toServices.merge(ofStack, behind, Zones::joined);
+                            toServices.merge(ofStack, backends, Zones::joined);
                         });
             });
         });

@@ -52,7 +52,7 @@ final class GroupAffinity {
         if (where instanceof Result.Open && first != null) {
             where = new Result.On(first, Optional.empty());
         }
-        return where instanceof Result.Apart ? Optional.empty() : Optional.of(new Located(group, where));
+        return where instanceof Result.NoCommonNode ? Optional.empty() : Optional.of(new Located(group, where));
     }
 
     @SuppressWarnings("ReferenceEquality") // The cache is valid only for the same state object.
@@ -66,7 +66,7 @@ final class GroupAffinity {
 
     private static String key(ServiceGroup group) {
         return group.members().stream()
-                .map(member -> member.key() + " " + member.follows())
+                .map(member -> member.key() + " " + member.dependent())
                 .toList()
                 .toString();
     }
@@ -80,9 +80,9 @@ final class GroupAffinity {
         located.group().members().stream()
                 .filter(member -> !member.spec().mode().onEachNode())
                 .forEach(member -> tasks.put(member.key(), GroupLocation.replicas(member.spec())));
-        var roomy = new TreeSet<>(nodes);
-        roomy.removeIf(node -> !Scheduler.fitTogether(loads, tasks, node));
-        return roomy.isEmpty() ? nodes : roomy;
+        var withCapacity = new TreeSet<>(nodes);
+        withCapacity.removeIf(node -> !Scheduler.fitTogether(loads, tasks, node));
+        return withCapacity.isEmpty() ? nodes : withCapacity;
     }
 
     void placed(Located located, NodeId node) {
@@ -94,7 +94,7 @@ final class GroupAffinity {
     }
 
     /** Whether the task is on a node that it could keep, but its group is on another node or is going to another one. */
-    boolean isAway(ClusterState state, ServiceSpec spec, Task task) {
+    boolean isSeparated(ClusterState state, ServiceSpec spec, Task task) {
         var own = task.node().flatMap(state.nodes()::get).filter(Node::keepsTasks);
         if (own.isEmpty() || VolumeMount.isOneOff(spec) || !index.stays(spec.name())) {
             return false;
@@ -137,11 +137,11 @@ final class GroupAffinity {
     }
 
     /** Why the service's group, or the part of it that shares namespaces, cannot run on one node; empty if it can. */
-    Optional<String> whyApart(ClusterState state, ServiceSpec spec, boolean namespacesOnly) {
+    Optional<String> whyNoCommonNode(ClusterState state, ServiceSpec spec, boolean namespacesOnly) {
         return ServiceGroup.of(state, index, spec)
                 .map(group -> namespacesOnly ? group.sharingNamespaces(state, index, spec) : group)
                 .filter(group -> group.members().size() > 1)
-                .flatMap(group -> locate(state, group) instanceof Result.Apart(var reason)
+                .flatMap(group -> locate(state, group) instanceof Result.NoCommonNode(var reason)
                         ? Optional.of("services " + list(group.names())
                                 + " need the same node, but cannot be placed together: " + reason)
                         : Optional.empty());

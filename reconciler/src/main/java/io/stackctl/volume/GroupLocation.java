@@ -42,7 +42,7 @@ final class GroupLocation {
         record Open(SortedSet<NodeId> nodes) implements Result {}
 
         /** No node can run the whole group. {@code reason} includes the remedy. */
-        record Apart(String reason) implements Result {}
+        record NoCommonNode(String reason) implements Result {}
     }
 
     /** The nodes that a member's task must not leave, because of a volume or of something that the cluster cannot move. */
@@ -69,10 +69,12 @@ final class GroupLocation {
     }
 
     private Result locate() {
-        var crowded = placed.stream().filter(GroupLocation::needsSeveralNodes).findFirst();
-        if (crowded.isPresent()) {
-            return new Result.Apart("the replicas of " + crowded.get().name()
-                    + " cannot share a node, because of max_replicas_per_node or a host-mode port; run fewer replicas");
+        var conflicting =
+                placed.stream().filter(GroupLocation::needsSeveralNodes).findFirst();
+        if (conflicting.isPresent()) {
+            return new Result.NoCommonNode(
+                    "the replicas of " + conflicting.get().name()
+                            + " cannot share a node, because of max_replicas_per_node or a host-mode port; run fewer replicas");
         }
         var allowed = state.nodes()
                 .values()
@@ -82,13 +84,14 @@ final class GroupLocation {
                         .toList()))
                 .toList();
         if (allowed.isEmpty()) {
-            return new Result.Apart(
+            return new Result.NoCommonNode(
                     "no node satisfies all of their placement constraints; change the constraints or the nodes' labels");
         }
         var nodes = new TreeSet<NodeId>();
         allowed.stream().filter(this::isLargeEnough).forEach(node -> nodes.add(node.id()));
         if (nodes.isEmpty()) {
-            return new Result.Apart("no node is large enough for all of their reservations; lower the reservations");
+            return new Result.NoCommonNode(
+                    "no node is large enough for all of their reservations; lower the reservations");
         }
         var anchors = placed.stream().flatMap(this::anchors).toList();
         return anchors.isEmpty() ? withMostTasks(nodes) : anchored(anchors, nodes);
@@ -100,7 +103,7 @@ final class GroupLocation {
         for (var anchor : anchors) {
             boolean narrows = nodes.retainAll(anchor.nodes());
             if (nodes.isEmpty()) {
-                return new Result.Apart(describe(narrowest) + ", but " + describe(anchor) + "; "
+                return new Result.NoCommonNode(describe(narrowest) + ", but " + describe(anchor) + "; "
                         + remedy(isMovable(anchor) ? anchor : narrowest));
             }
             narrowest = narrows ? anchor : narrowest;
@@ -108,7 +111,7 @@ final class GroupLocation {
         // The data of a removed node still counts until an operator forgets it.
         nodes.removeIf(node -> state.nodes().contains(node) && !possible.contains(node));
         if (nodes.isEmpty()) {
-            return new Result.Apart(describe(narrowest)
+            return new Result.NoCommonNode(describe(narrowest)
                     + ", which their constraints or reservations exclude; change those, or " + remedy(narrowest));
         }
         return new Result.On(
@@ -145,7 +148,7 @@ final class GroupLocation {
         if (anchors.isEmpty()) {
             var allowed = Constraints.all(spec.placement().constraints());
             located(member)
-                    .filter(task -> !member.follows() || usesHost(spec) || mayHaveUnrecordedData(task))
+                    .filter(task -> !member.dependent() || usesHost(spec) || mayHaveUnrecordedData(task))
                     .flatMap(task -> task.node().flatMap(state.nodes()::get).stream())
                     .filter(allowed)
                     .forEach(node -> anchors.add(

@@ -18,8 +18,8 @@ import java.util.function.BiPredicate;
 /** The services that are to run on one node, sorted by name. */
 record ServiceGroup(List<Member> members) {
 
-    /** {@code follows} is false for a service that does not list the group in return. It stays, and the group comes to it. */
-    record Member(SpecKey key, ServiceSpec spec, boolean follows) {
+    /** {@code dependent} is false for a service that does not list the group in return. It stays, and the group comes to it. */
+    record Member(SpecKey key, ServiceSpec spec, boolean dependent) {
         String name() {
             return spec.name();
         }
@@ -58,17 +58,17 @@ record ServiceGroup(List<Member> members) {
         while (!open.isEmpty()) {
             var spec = open.remove();
             for (var name : Colocation.peers(spec)) {
-                if (found.containsKey(name) && found.get(name).follows()) {
+                if (found.containsKey(name) && found.get(name).dependent()) {
                     continue;
                 }
                 current(state, index, spec, name)
                         .or(() -> waiting(state, spec, name))
                         .filter(peer -> linked.test(spec, peer.spec()))
                         .ifPresent(peer -> {
-                            boolean follows = !peer.spec().mode().onEachNode()
+                            boolean dependent = !peer.spec().mode().onEachNode()
                                     && Colocation.peers(peer.spec()).contains(spec.name());
-                            found.put(name, new Member(peer.key(), peer.spec(), follows));
-                            if (follows) {
+                            found.put(name, new Member(peer.key(), peer.spec(), dependent));
+                            if (dependent) {
                                 open.add(peer.spec());
                             }
                         });

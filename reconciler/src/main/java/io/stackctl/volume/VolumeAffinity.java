@@ -95,7 +95,7 @@ public final class VolumeAffinity {
         var holders = holders(needed.getFirst());
         needed.forEach(volume -> holders.retainAll(holders(volume)));
         if (holders.isEmpty()) {
-            return siblings.isEmpty() ? apart(needed) : new Nodes.Any();
+            return siblings.isEmpty() ? separatedVolumes(needed) : new Nodes.Any();
         }
         var name = needed.getFirst().name();
         narrow(holders, this::allows);
@@ -183,7 +183,7 @@ public final class VolumeAffinity {
     }
 
     /** If constraints keep the volumes' services apart, no move could bring the volumes together. */
-    private Nodes apart(List<LocalVolume> needed) {
+    private Nodes separatedVolumes(List<LocalVolume> needed) {
         if (!commonNodes(needed.stream().map(LocalVolume::name).toList()).isEmpty()) {
             return new Nodes.Split(needed);
         }

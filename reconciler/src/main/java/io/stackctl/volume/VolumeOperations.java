@@ -69,7 +69,7 @@ public final class VolumeOperations {
             users.pinned(volume.get().name())
                     .flatMap(user -> groups.of(state, user.spec()).stream())
                     .flatMap(located -> located.group().members().stream())
-                    .filter(ServiceGroup.Member::follows)
+                    .filter(ServiceGroup.Member::dependent)
                     // A host path or a device cannot move, so its service keeps its volumes too.
                     .filter(member -> !GroupLocation.usesHost(member.spec())
                             && DataDirectory.of(member.spec()).isEmpty())

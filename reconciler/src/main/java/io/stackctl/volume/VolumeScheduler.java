@@ -64,19 +64,19 @@ public final class VolumeScheduler {
     }
 
     /** Whether the task has to move to the node of its service's group. It never has to leave its data for that. */
-    public boolean isAwayFromGroup(ClusterState state, Task task) {
+    public boolean isSeparatedFromGroup(ClusterState state, Task task) {
         var spec = current(state, task.spec());
-        return Colocation.any(spec) && groups.isAway(state, spec, task);
+        return Colocation.any(spec) && groups.isSeparated(state, spec, task);
     }
 
     /** Why the service's group cannot run on one node; empty if it can. */
-    public Optional<String> whyGroupApart(ClusterState state, ServiceSpec spec) {
-        return groups.whyApart(state, spec, false);
+    public Optional<String> whyGroupCannotShareNode(ClusterState state, ServiceSpec spec) {
+        return groups.whyNoCommonNode(state, spec, false);
     }
 
     /** The same for the services that share namespaces with the service. */
-    public Optional<String> whyNamespacesApart(ClusterState state, ServiceSpec spec) {
-        return groups.whyApart(state, spec, true);
+    public Optional<String> whyNamespacesCannotShareNode(ClusterState state, ServiceSpec spec) {
+        return groups.whyNoCommonNode(state, spec, true);
     }
 
     /** A task of an earlier spec belongs to the group that its service is in now. */

@@ -19,22 +19,22 @@ class AnswersTest {
 
     @Test
     void theOldestAreForgottenTogether() {
-        var answers =
+        var responses =
                 Answers.NONE.with(ids("z"), at(1)).with(ids("b", "a"), at(2)).with(ids("m"), at(4));
-        assertThat(answers.oldestFirst()).containsExactly(ids("z"), ids("b", "a"), ids("m"));
-        var later = answers.after(new Revision(3));
+        assertThat(responses.oldestFirst()).containsExactly(ids("z"), ids("b", "a"), ids("m"));
+        var later = responses.after(new Revision(3));
         assertThat(later.keys()).containsExactlyElementsOf(ids("m"));
         assertThat(later.oldestFirst()).containsExactly(ids("m"));
         assertThat(later.after(new Revision(9))).isEqualTo(Answers.NONE);
-        assertThat(answers.size()).isEqualTo(4);
+        assertThat(responses.size()).isEqualTo(4);
     }
 
     @Test
-    void aSecondAnswerTakesThePlaceOfTheFirst() {
-        var answers = Answers.NONE.with(ids("a", "b"), at(1)).with(ids("a"), at(2));
-        assertThat(answers.get(new RequestId("a"))).contains(at(2));
-        assertThat(answers.after(new Revision(1)).keys()).containsExactlyElementsOf(ids("a"));
-        assertThat(answers.with(ids("c", "c", "b"), at(3)).oldestFirst()).containsExactly(ids("a"), ids("c", "b"));
+    void aSecondResponseTakesThePlaceOfTheFirst() {
+        var responses = Answers.NONE.with(ids("a", "b"), at(1)).with(ids("a"), at(2));
+        assertThat(responses.get(new RequestId("a"))).contains(at(2));
+        assertThat(responses.after(new Revision(1)).keys()).containsExactlyElementsOf(ids("a"));
+        assertThat(responses.with(ids("c", "c", "b"), at(3)).oldestFirst()).containsExactly(ids("a"), ids("c", "b"));
     }
 
     @Test

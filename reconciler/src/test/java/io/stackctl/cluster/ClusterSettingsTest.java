@@ -10,7 +10,7 @@ class ClusterSettingsTest {
     private final ClusterSettings usual = ClusterSettings.INITIAL;
 
     @Test
-    void theUsualPortOfEncryptedNetworksMakesRoomForThatOfOthersAndComesBack() {
+    void theUsualPortOfEncryptedNetworksYieldsToThatOfOthersAndComesBack() {
         var moved = usual.withDataPathPort(ClusterSettings.WIREGUARD_PORT);
         assertThat(moved.wireguardPort()).isEqualTo(ClusterSettings.DATA_PATH_PORT);
 
@@ -18,7 +18,7 @@ class ClusterSettingsTest {
     }
 
     @Test
-    void aPortThatSomebodyHasChosenStays() {
+    void aPortThatAnotherProcessHasChosenStays() {
         var chosen = usual.withWireguardPort(OWN);
 
         assertThat(chosen.withDataPathPort(OWN + 1).wireguardPort()).isEqualTo(OWN);

@@ -35,7 +35,7 @@ class GrantTest {
     }
 
     @Test
-    void aGrantThatWouldNotMeanWhatItSaysIsInvalid() {
+    void aGrantThatWouldNotMeanWhatItSpecifiesIsInvalid() {
         assertThat(Grant.ADMIN.problem()).isEmpty();
         assertThat(deploy(List.of("shop*", "blog")).problem()).isEmpty();
         assertThat(deploy(List.of()).problem().orElseThrow()).contains("needs at least one --stack");

@@ -53,15 +53,15 @@ class TableTest {
     }
 
     @Test
-    void whatTwoTablesShareIsNotLookedAt() {
+    void whatTwoTablesShareIsNotInspected() {
         var table = Table.<Integer, Watched>empty();
         for (int key = 0; key < 10_000; key++) {
             table = table.with(key, new Watched(key));
         }
         Watched.compared = 0;
-        var told = new ArrayList<Integer>();
-        table.forEachChange(table.with(5_000, new Watched(-1)), (key, _) -> told.add(key), told::add);
-        assertThat(told).containsExactly(5_000);
+        var reported = new ArrayList<Integer>();
+        table.forEachChange(table.with(5_000, new Watched(-1)), (key, _) -> reported.add(key), reported::add);
+        assertThat(reported).containsExactly(5_000);
         assertThat(Watched.compared).isLessThan(50);
     }
 

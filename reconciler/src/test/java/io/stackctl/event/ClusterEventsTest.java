@@ -21,7 +21,7 @@ class ClusterEventsTest {
     private final Deploys cluster = new Deploys("node-a");
 
     @Test
-    void aDeployIsToldWithWhoAndWhyAndWithWhatItMade() {
+    void aDeployIsReportedWithWhoAndWhyAndWithWhatItCreated() {
         var before = cluster.state();
         var plan = cluster.deploy(Specs.stack("demo", Specs.service("demo_web")));
         assertThat(lines(before, plan.changes()))
@@ -32,7 +32,7 @@ class ClusterEventsTest {
     }
 
     @Test
-    void aNewImageIsToldWithTheOldOne() {
+    void aNewImageIsReportedWithTheOldOne() {
         cluster.deploy(Specs.stack("demo", Specs.service("demo_web")));
         cluster.settle();
         var before = cluster.state();
@@ -42,7 +42,7 @@ class ClusterEventsTest {
     }
 
     @Test
-    void aTaskThatFailsIsToldOnceWithItsNodeAndReason() {
+    void aTaskThatFailsIsReportedOnceWithItsNodeAndReason() {
         cluster.deploy(Specs.stack("demo", Specs.service("demo_web")));
         cluster.settle();
         var before = cluster.state();
@@ -64,7 +64,7 @@ class ClusterEventsTest {
     }
 
     @Test
-    void aNodeIsToldWhenItGoesDownAndWhenItIsDrained() {
+    void aNodeIsReportedWhenItGoesDownAndWhenItIsDrained() {
         var before = cluster.state();
         var node = before.nodes().values().findFirst().orElseThrow();
         var down = node.with(new Node.NodeStatus(Node.State.DOWN, "heartbeat failure", "10.0.0.1"), NOW)

@@ -13,7 +13,7 @@ class InspectedNetworkTest {
     private static final String NUMBERS = "com.docker.network.driver.overlay.vxlanid_list";
 
     @Test
-    void aTaskTellsTheNumberOfItsNetworkAsStateAndNotAsWhatWasAskedFor() {
+    void aTaskReportsTheNumberOfItsNetworkAsStateAndNotAsWhatWasRequested() {
         var network = new InspectedNetwork(
                 "n1",
                 "demo_default",

@@ -54,7 +54,7 @@ class AnonymousVolumePlannerTest {
     }
 
     @Test
-    void aDeployThatDoesNotAskToKeepTheVolumesStillKeepsThem() {
+    void aDeployThatDoesNotRequestToKeepTheVolumesStillKeepsThem() {
         run(project(db(1)), "demo_db.1.data");
 
         assertThat(deploys.accepted(plain(db(1)), Deploys.PLAIN).isEmpty()).isTrue();
@@ -153,10 +153,10 @@ class AnonymousVolumePlannerTest {
         var ended = Status.of(Phase.COMPLETE, Deploys.NOW, "finished");
         var report = ended.withAnonymousVolumes(Immutable.sorted(Map.of("/data", ENGINE_NAME)));
 
-        var heard = tasks().getFirst().reporting(ended).hearing(report).orElseThrow();
+        var received = tasks().getFirst().reporting(ended).hearing(report).orElseThrow();
 
-        assertThat(heard.status()).isEqualTo(report);
-        assertThat(heard.hearing(report)).isEmpty();
+        assertThat(received.status()).isEqualTo(report);
+        assertThat(received.hearing(report)).isEmpty();
     }
 
     private static ServiceSpec db(int release) {

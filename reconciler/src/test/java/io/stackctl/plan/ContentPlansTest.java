@@ -65,7 +65,7 @@ class ContentPlansTest {
     }
 
     @Test
-    void anUnknownNameIsToldWithTheNearest() {
+    void anUnknownNameIsReportedWithTheNearest() {
         accepted(create("db_password"));
 
         assertThat(refusal(remove("db_pasword")))

@@ -36,7 +36,7 @@ class EncryptedPortTest {
     }
 
     @Test
-    void anEncryptedNetworkIsNotMadeWhileAServicePublishesThePort() {
+    void anEncryptedNetworkIsNotCreatedWhileAServicePublishesThePort() {
         deploys.deploy(Specs.stack("shop", game(ClusterSettings.WIREGUARD_PORT)));
 
         assertThat(NetworkPlans.create(deploys.state(), encrypted("secret"), deploys.context()))
@@ -62,7 +62,7 @@ class EncryptedPortTest {
     }
 
     @Test
-    void oneDeployMayMoveTheServiceAwayAndMakeTheNetwork() {
+    void oneDeployMayMoveTheServiceAwayAndCreateTheNetwork() {
         deploys.deploy(Specs.stack("shop", game(ClusterSettings.WIREGUARD_PORT)));
 
         deploys.deploy(Specs.withNetworks(
@@ -72,10 +72,10 @@ class EncryptedPortTest {
     }
 
     @Test
-    void servicesThatPublishedThePortBeforeGoOn() {
+    void servicesThatPublishedThePortBeforeContinue() {
         deploys.deploy(Specs.stack("shop", game(ClusterSettings.WIREGUARD_PORT)));
-        deploys.change(
-                new Change.PutNetwork(NetworkPlans.made(encrypted("secret"), Optional.empty(), deploys.context())));
+        deploys.change(new Change.PutNetwork(
+                NetworkPlans.newNetwork(encrypted("secret"), Optional.empty(), deploys.context())));
 
         deploys.deploy(Specs.stack("shop", Specs.image(game(ClusterSettings.WIREGUARD_PORT), "game:2")));
     }

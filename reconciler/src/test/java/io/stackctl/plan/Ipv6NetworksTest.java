@@ -58,7 +58,7 @@ class Ipv6NetworksTest {
     }
 
     @Test
-    void aNetworkKeepsWhatWasAskedFor() {
+    void aNetworkKeepsWhatWasRequested() {
         format(SINCE);
         var stack = stack(network("demo_default", "fd00:1:2:3::/64"));
         assertThat(deploys.accepted(stack, Deploys.PLAIN).warnings()).isEmpty();
@@ -88,7 +88,7 @@ class Ipv6NetworksTest {
     }
 
     @Test
-    void whoDeploysHearsWhichMachinesHaveNone() {
+    void aClientThatDeploysLearnsWhichHostsHaveNone() {
         format(SINCE);
         deploys.change(new Change.PutNode(Deploys.node("node-b")));
         assertThat(deploys.accepted(stack(network("demo_default", "")), Deploys.PLAIN)

@@ -60,7 +60,7 @@ class NetworkPlansTest {
     }
 
     @Test
-    void aSubnetHoldsNoOtherAddressOfANodeAndTellsOfRoutesThere() {
+    void aSubnetHoldsNoOtherAddressOfANodeAndReportsRoutesThere() {
         var node = deploys.state().nodes().values().findFirst().orElseThrow();
         var networks = HostNetworks.of(
                 List.of(Ipv4Address.parse("10.80.0.7").orElseThrow()),
@@ -84,7 +84,7 @@ class NetworkPlansTest {
     }
 
     @Test
-    void packetsAreAsLargeAsTheUserSaysWhereThatIsASizeAndFits() {
+    void packetsAreAsLargeAsTheUserSpecifiesWhereThatIsASizeAndFits() {
         deploys.change(new Change.PutNode(Deploys.node("node-b")));
         for (var node : deploys.state().nodes().values().toList()) {
             var path = new DataPath("", node.id().value().equals("node-b") ? 1400 : 1500);
@@ -101,7 +101,7 @@ class NetworkPlansTest {
     }
 
     @Test
-    void whoMakesAnEncryptedNetworkHearsWhichNodesHaveNoWireguard() {
+    void aClientThatCreatesAnEncryptedNetworkLearnsWhichNodesHaveNoWireguard() {
         var secret = encrypted("a");
         assertThat(NetworkPlans.warnings(deploys.state(), secret)).isEmpty();
 
@@ -122,7 +122,7 @@ class NetworkPlansTest {
     }
 
     @Test
-    void aNetworkThatWasMadeBeforeStaysReadableAndEachDeploySaysSo() {
+    void aNetworkThatWasCreatedBeforeStaysReadableAndEachDeployReportsIt() {
         deploys.change(new Change.PutNode(Deploys.node("node-b")));
         deploys.change(new Change.PutSettings(deploys.state().settings().withFormat(4)));
         var stack = Specs.withNetworks(Specs.stack("demo", Specs.service("demo_web", "demo_a")), encrypted("demo_a"));
@@ -147,7 +147,7 @@ class NetworkPlansTest {
     }
 
     @Test
-    void aSubnetIsFreeAgainOnceItsNetworkIsOnItsWayOut() {
+    void aSubnetIsFreeAgainOnceItsNetworkIsBeingRemoved() {
         var front = made(network("front", "10.70.0.0/24", "", ""));
         deploys.apply(((NetworkPlans.Outcome.Accepted) NetworkPlans.remove(deploys.state(), front)).changes());
 
@@ -190,7 +190,7 @@ class NetworkPlansTest {
                 .with(Subnet.parse("10.70.0.0/24").orElseThrow())
                 .with(new Vxlan(Vxlan.FIRST, 1450));
         deploys.change(new Change.PutNetwork(before));
-        var labelled = new NetworkSpec(
+        var labeled = new NetworkSpec(
                 "demo_default",
                 "overlay",
                 Immutable.emptyMap(),
@@ -199,13 +199,13 @@ class NetworkPlansTest {
                 Immutable.sorted(Map.of("team", "a")),
                 List.of());
 
-        deploys.deploy(Specs.withNetworks(Specs.stack("demo", Specs.service("demo_web")), labelled));
+        deploys.deploy(Specs.withNetworks(Specs.stack("demo", Specs.service("demo_web")), labeled));
 
-        assertThat(Owners.network(deploys.state(), "demo_default")).contains(before.with(labelled));
+        assertThat(Owners.network(deploys.state(), "demo_default")).contains(before.with(labeled));
     }
 
     @Test
-    void whatTheClusterAndTheEngineHaveThemselvesIsNeitherMadeNorRemoved() {
+    void whatTheClusterAndTheEngineHaveThemselvesIsNeitherCreatedNorRemoved() {
         assertThat(refused(Specs.network("ingress")))
                 .isEqualTo("operation is not permitted on predefined ingress network");
         assertThat(refused(Specs.network("host"))).isEqualTo("operation is not permitted on predefined host network");

@@ -74,7 +74,7 @@ class RefusalsTest {
     }
 
     @Test
-    void aPublishedPortOfAnotherServiceIsRefusedInThePeersWords() {
+    void aPublishedPortOfAnotherServiceIsRefusedWithDockersMessage() {
         deploys.deploy(shop(PortSpec.PublishMode.INGRESS));
         var id = Owners.service(deploys.state(), "shop_web").orElseThrow().id();
 
@@ -141,7 +141,7 @@ class RefusalsTest {
     }
 
     @Test
-    void aNetworkInUseCannotChangeAndAnUnusedOneIsMadeAnew() {
+    void aNetworkInUseCannotChangeAndAnUnusedOneIsRecreated() {
         var stack = Specs.stack("demo", Specs.service("demo_web"));
         deploys.deploy(Specs.withNetworks(stack, Specs.network("demo_default"), Specs.network("demo_idle")));
 
@@ -210,7 +210,7 @@ class RefusalsTest {
     }
 
     @Test
-    void aServiceMadeOnItsOwnKeepsItsName() {
+    void aServiceCreatedOnItsOwnKeepsItsName() {
         var spec = Specs.service("demo_web");
         var service = new Service(
                 new ServiceId("own"),

@@ -39,7 +39,7 @@ class ServiceLoginsTest {
     }
 
     @Test
-    void aServiceGetsItsLoginWithTheDeployThatMakesIt() {
+    void aServiceGetsItsLoginWithTheDeployThatCreatesIt() {
         var plan = deploys.accepted(stack(A + "/app:1"), Deploys.PLAIN);
         deploys.apply(LoginPlans.with(deploys.state(), plan.changes(), given(A, "one")));
         assertThat(kept()).containsExactly(logins(web().id(), A, "one"));
@@ -66,7 +66,7 @@ class ServiceLoginsTest {
     }
 
     @Test
-    void aServiceThatARollbackMakesAnewHasTheNewestLogin() {
+    void aServiceThatARollbackRecreatesHasTheNewestLogin() {
         deploy(A + "/app:1");
         logIn(A, "one");
         deploys.deploy(Specs.stack("demo", Specs.service("demo_other")), Deploys.PRUNE);

@@ -57,7 +57,7 @@ class ServiceOperationsTest {
     }
 
     @Test
-    void theSameFilesStartWhatWasStoppedAndTheirPlanSaysSo() {
+    void theSameFilesStartWhatWasStoppedAndTheirPlanReportsIt() {
         operate(Operation.STOP);
         assertThat(web().stopped()).isTrue();
         var plan = deploys.deploy(Specs.stack("demo", web("app:1", 4)));

@@ -21,12 +21,12 @@ class SharedNamesTest {
 
     @BeforeEach
     void createNetwork() {
-        cluster.change(
-                new Change.PutNetwork(NetworkPlans.made(Specs.network("proxy"), Optional.empty(), cluster.context())));
+        cluster.change(new Change.PutNetwork(
+                NetworkPlans.newNetwork(Specs.network("proxy"), Optional.empty(), cluster.context())));
     }
 
     @Test
-    void aSharedNameIsToldToWhoeverComesSecondAndOnlyOnce() {
+    void aSharedNameIsReportedToTheClientThatComesSecondAndOnlyOnce() {
         assertThat(cluster.deploy(stack("shop", "db")).warnings()).isEmpty();
 
         var second = stack("blog", "db");
@@ -50,20 +50,20 @@ class SharedNamesTest {
     }
 
     @Test
-    void namesOfOnesOwnStackAndDifferentOnesAreNothingToTell() {
+    void namesOfOnesOwnStackAndDifferentOnesAreNothingToReport() {
         cluster.deploy(stack("shop", "db"));
         assertThat(cluster.deploy(stack("blog", "cache")).warnings()).isEmpty();
         assertThat(cluster.deploy(stack("shop", "db")).warnings()).isEmpty();
     }
 
     private static StackSpec stack(String name, String alias) {
-        var spec = labelled(Specs.service(name + "_" + alias), name)
+        var spec = labeled(Specs.service(name + "_" + alias), name)
                 .withNetworks(List.of(
                         new NetworkAttachment("proxy", List.of(alias), Immutable.emptyMap(), Optional.empty())));
         return Specs.withNetworks(Specs.stack(name, spec));
     }
 
-    private static ServiceSpec labelled(ServiceSpec spec, String stack) {
+    private static ServiceSpec labeled(ServiceSpec spec, String stack) {
         var old = spec.container();
         return spec.withContainer(new ContainerSpec(
                 old.image(),

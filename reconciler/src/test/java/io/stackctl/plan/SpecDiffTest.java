@@ -75,7 +75,7 @@ class SpecDiffTest {
     }
 
     @Test
-    void aFieldReplacesTasksExactlyWhenTheSpecSaysSo() {
+    void aFieldReplacesTasksExactlyWhenTheSpecRequiresIt() {
         for (var other : List.of(
                 Specs.image(WEB, "image:2"),
                 Specs.environment(WEB, "A=1"),

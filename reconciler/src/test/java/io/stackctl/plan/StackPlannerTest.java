@@ -22,7 +22,7 @@ class StackPlannerTest {
     private final Deploys deploys = new Deploys("node-a", "node-b");
 
     @Test
-    void theFirstDeployMakesEverythingInOneRevision() {
+    void theFirstDeployCreatesEverythingInOneRevision() {
         var plan = deploys.deploy(Specs.stack("demo", Specs.service("demo_web")));
 
         assertThat(plan.from()).isZero();
@@ -44,7 +44,7 @@ class StackPlannerTest {
     }
 
     @Test
-    void anEqualFileMakesNoRevisionAndTouchesNothing() {
+    void anEqualFileCreatesNoRevisionAndTouchesNothing() {
         var stack = Specs.stack("demo", Specs.service("demo_web"));
         deploys.deploy(stack);
         deploys.settle();
@@ -188,7 +188,7 @@ class StackPlannerTest {
     }
 
     @Test
-    void whatWasRemovedByHandIsShownAsDriftAndMadeAnew() {
+    void whatWasRemovedByHandIsShownAsDriftAndRecreated() {
         deployAndSettle(Specs.service("demo_web"));
         deploys.change(new Change.PutService(web().onTheWayOut(Deploys.NOW)));
 
@@ -221,7 +221,7 @@ class StackPlannerTest {
     }
 
     @Test
-    void aPausedRolloutToTheSameFileGoesOn() {
+    void aPausedRolloutToTheSameFileContinues() {
         deployAndSettle(Specs.service("demo_web"));
         deploys.change(new Change.PutService(
                 web().with(new Progress.Paused(Progress.Direction.FORWARD, "too many failures", Deploys.NOW))));
@@ -243,14 +243,15 @@ class StackPlannerTest {
     }
 
     @Test
-    void whatIsLearntOfAnImagesPlatformsIsNoChangeByItself() {
+    void whatIsLearnedOfAnImagesPlatformsIsNoChangeByItself() {
         var known = Specs.image(Specs.service("demo_web"), "image:1@sha256:aa");
         deployAndSettle(known);
-        var learnt = known.withPlacement(known.placement().withImagePlatforms(List.of(new Platform("linux", "amd64"))));
+        var learned =
+                known.withPlacement(known.placement().withImagePlatforms(List.of(new Platform("linux", "amd64"))));
 
-        assertThat(deploys.deploy(Specs.stack("demo", learnt)).isEmpty()).isTrue();
+        assertThat(deploys.deploy(Specs.stack("demo", learned)).isEmpty()).isTrue();
 
-        deployAndSettle(Specs.image(learnt, "image:1@sha256:bb"));
+        deployAndSettle(Specs.image(learned, "image:1@sha256:bb"));
         assertThat(deploys.state().spec(web()).placement().imagePlatforms()).hasSize(1);
         assertThat(deploys.deploy(Specs.stack("demo", Specs.service("demo_web")))
                         .isEmpty())
@@ -284,7 +285,7 @@ class StackPlannerTest {
     }
 
     @Test
-    void anUpdateThatCannotStartTheNewTaskFirstSaysSo() {
+    void anUpdateThatCannotStartTheNewTaskFirstReportsIt() {
         var spec = Specs.order(Specs.atMost(Specs.service("demo_web"), 1), Rollout.Order.START_FIRST);
         deployAndSettle(spec);
 
@@ -303,7 +304,7 @@ class StackPlannerTest {
     }
 
     @Test
-    void aScaleInTheMiddleOfAnUpdateGoesOnWithIt() {
+    void aScaleInTheMiddleOfAnUpdateContinuesWithIt() {
         deployAndSettle(Specs.service("demo_web"));
         var updated = Specs.image(Specs.service("demo_web"), "image:2");
         deploys.deploy(Specs.stack("demo", updated));

@@ -30,7 +30,7 @@ class StackRemovalTest {
     }
 
     @Test
-    void anUnknownStackIsToldWithTheNearest() {
+    void anUnknownStackIsReportedWithTheNearest() {
         deploys.deploy(Specs.stack("demo", Specs.service("demo_web")));
 
         var nothing = (StackRemoval.Outcome.Nothing) StackRemoval.plan(deploys.state(), "dmeo", Deploys.NOW);

@@ -24,7 +24,7 @@ class StackRollbackTest {
     }
 
     @Test
-    void goingBackMakesANewRevisionThatRestoresTheNewestThatSettledBefore() {
+    void rollingBackCreatesANewRevisionThatRestoresTheNewestThatSettledBefore() {
         deploy("app:1");
         deploy("app:2");
 

@@ -48,12 +48,12 @@ class StepwiseDeployTest {
     }
 
     private void create(String name) {
-        var spec = labelled(Specs.service(name));
+        var spec = labeled(Specs.service(name));
         join(((ServicePlans.Outcome.Accepted) ServicePlans.create(deploys.state(), spec, true, deploys.context()))
                 .changes());
     }
 
-    private static ServiceSpec labelled(ServiceSpec spec) {
+    private static ServiceSpec labeled(ServiceSpec spec) {
         return new ServiceSpec(
                 spec.name(),
                 labels(),
@@ -99,7 +99,7 @@ class StepwiseDeployTest {
         assertThat(stack().revisions().getFirst().services().keySet()).containsExactly("cache", "web", "worker");
 
         deploys.settle();
-        join(update("demo_web", labelled(Specs.image(Specs.service("demo_web"), "image:2"))));
+        join(update("demo_web", labeled(Specs.image(Specs.service("demo_web"), "image:2"))));
         assertThat(stack().revisions()).hasSize(2);
     }
 

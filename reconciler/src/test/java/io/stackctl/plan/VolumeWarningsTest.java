@@ -24,7 +24,7 @@ class VolumeWarningsTest {
     private final Deploys two = new Deploys("node-a", "node-b");
 
     @Test
-    void aVolumeThatExistsWithOtherOptionsIsNamedWithItsNodeUntilTheFileSaysTheSame() {
+    void aVolumeThatExistsWithOtherOptionsIsNamedWithItsNodeUntilTheFileSpecifiesTheSame() {
         running(one, stack(Map.of("o", "size=1m,password=hush")));
 
         var changed = stack(Map.of("o", "size=2m", "type", "tmpfs"));
@@ -57,7 +57,7 @@ class VolumeWarningsTest {
     }
 
     @Test
-    void whereNothingCanGetLostNothingIsSaid() {
+    void whereNothingCanGetLostNothingIsReported() {
         assertThat(one.accepted(stack(Map.of()), Deploys.PLAIN).warnings()).isEmpty();
         assertThat(two.accepted(stack(NFS), Deploys.PLAIN).warnings()).isEmpty();
 

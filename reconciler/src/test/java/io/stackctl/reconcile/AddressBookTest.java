@@ -49,7 +49,7 @@ class AddressBookTest {
         var ended = Tasks.task(2, "n1", Phase.SHUTDOWN).addressed(List.of(on("10.9.0.3")));
         var state = ClusterState.EMPTY.with(
                 List.of(new Change.PutNetwork(NETWORK), new Change.PutTask(lives), new Change.PutTask(ended)));
-        var book = new AddressBook();
+        var book = new AddressUsage();
         book.learn(state, List.of(NETWORK.id()));
         assertThat(book.free(NETWORK, address("10.9.0.2"))).isFalse();
         assertThat(book.free(NETWORK, address("10.9.0.3"))).isTrue();
@@ -64,7 +64,7 @@ class AddressBookTest {
         var spec =
                 new NetworkSpec("open", "overlay", Immutable.emptyMap(), false, true, Immutable.emptyMap(), List.of());
         var network = network("10.9.0.0/26", Optional.empty()).with(spec);
-        var book = new AddressBook();
+        var book = new AddressUsage();
         book.learn(ClusterState.EMPTY.with(new Change.PutNetwork(network)), List.of(network.id()));
         var part = book.part(network);
         assertThat(part).hasToString("Optional[10.9.0.48/28]");
@@ -82,7 +82,7 @@ class AddressBookTest {
 
     /** Allocates addresses until the network has none left. */
     private static List<String> all(Network network) {
-        var book = new AddressBook();
+        var book = new AddressUsage();
         book.learn(ClusterState.EMPTY.with(new Change.PutNetwork(network)), List.of(network.id()));
         var given = new ArrayList<String>();
         var now = network;

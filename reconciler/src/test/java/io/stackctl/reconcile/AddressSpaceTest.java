@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 /** Checks that allocated subnets avoid the addresses of other networks and of nodes. */
 class AddressSpaceTest {
     @Test
-    void whatIsTakenIsToldFromItsNeighbours() {
+    void whatIsTakenIsDistinguishedFromItsNeighbors() {
         var taken = AddressSpace.of(Stream.of("10.0.2.0/24", "10.0.1.0/24", "10.0.0.0/16", "10.9.0.7/32")
                 .map(AddressSpaceTest::subnet)
                 .toList());
@@ -36,25 +36,24 @@ class AddressSpaceTest {
 
     @Test
     void aNetworkTakesNothingThatANodeHasOrReaches() {
-        assertThat(served(machine("10.0.0.9", "10.0.0.0/23"), machine("10.0.2.200"))
-                        .subnet())
+        assertThat(served(host("10.0.0.9", "10.0.0.0/23"), host("10.0.2.200")).subnet())
                 .contains(subnet("10.0.3.0/24"));
     }
 
     /** In a cloud network, the subnets next to a node's own are reached through the default route. */
     @Test
     void aNetworkStaysOutOfTheRangeAroundEachNode() {
-        var nodes = new HostNetworks[] {machine("10.0.1.9", "10.0.1.0/24"), machine("10.1.7.9", "10.1.7.0/24")};
+        var nodes = new HostNetworks[] {host("10.0.1.9", "10.0.1.0/24"), host("10.1.7.9", "10.1.7.0/24")};
         assertThat(served(state("10.0.0.0/8", false, nodes)).subnet()).contains(subnet("10.2.0.0/24"));
         assertThat(served(state("10.0.0.0/8", true, nodes)).subnet()).contains(subnet("10.2.0.0/20"));
-        assertThat(served(state("10.0.0.0/8", false, machine("10.0.1.9", "10.0.0.0/8")))
+        assertThat(served(state("10.0.0.0/8", false, host("10.0.1.9", "10.0.0.0/8")))
                         .subnet())
                 .contains(subnet("10.1.0.0/24"));
     }
 
     @Test
     void aPoolWithinTheRangeAroundANodeIsStillUsed() {
-        var node = machine("10.0.1.9", "10.0.1.0/24");
+        var node = host("10.0.1.9", "10.0.1.0/24");
         assertThat(served(state("10.0.128.0/17", false, node)).subnet()).contains(subnet("10.0.128.0/24"));
         assertThat(served(state("10.0.128.0/17", true, node)).subnet()).contains(subnet("10.0.128.0/20"));
     }
@@ -63,45 +62,44 @@ class AddressSpaceTest {
     void anExistingNetworkKeepsItsSubnetWhenANodeAppearsNextToIt() {
         var empty = state("10.0.0.0/8", false);
         var later = empty.with(List.of(
-                new Change.PutNetwork(served(empty)),
-                new Change.PutNode(node("n0", machine("10.0.1.9", "10.0.0.0/16")))));
+                new Change.PutNetwork(served(empty)), new Change.PutNode(node("n0", host("10.0.1.9", "10.0.0.0/16")))));
         assertThat(served(later).subnet()).contains(subnet("10.0.0.0/24"));
     }
 
     /** Otherwise a corporate route to the whole private range would leave no subnet available. */
     @Test
     void aRouteToAWholePoolIsPassedOverAndAddressesInItAreNot() {
-        assertThat(served(machine("10.0.0.9", "10.0.0.0/8"), machine("10.0.1.1", "10.0.0.0/8"))
+        assertThat(served(host("10.0.0.9", "10.0.0.0/8"), host("10.0.1.1", "10.0.0.0/8"))
                         .subnet())
                 .contains(subnet("10.0.2.0/24"));
     }
 
     @Test
     void whereNothingIsLeftTheNodesThatHaveItAreNamed() {
-        var machine = machine("10.0.0.9", "10.0.0.0/23", "10.0.2.0/23");
-        assertThat(served(machine).subnet()).isEmpty();
-        assertThat(Subnets.whyNone(state(machine), served(machine)))
+        var host = host("10.0.0.9", "10.0.0.0/23", "10.0.2.0/23");
+        assertThat(served(host).subnet()).isEmpty();
+        assertThat(Subnets.whyNone(state(host), served(host)))
                 .isEqualTo(
                         "all address pools of the cluster are in use by networks or by the addresses and routes of these nodes: n0; specify a subnet for the network");
     }
 
     /** Returns the network after subnet allocation. */
-    private static Network served(HostNetworks... machines) {
-        return served(state(machines));
+    private static Network served(HostNetworks... hosts) {
+        return served(state(hosts));
     }
 
     private static Network served(ClusterState state) {
         var observed = new Observed(Tasks.START, Tasks.START, Immutable.emptyMap());
-        var draft = new Draft(state, observed, () -> "id", Agenda.everything(state));
+        var draft = new Draft(state, observed, () -> "id", TickWork.everything(state));
         Subnets.give(draft);
         return draft.state().networks().values().findFirst().orElseThrow();
     }
 
-    private static ClusterState state(HostNetworks... machines) {
-        return state("10.0.0.0/22", false, machines);
+    private static ClusterState state(HostNetworks... hosts) {
+        return state("10.0.0.0/22", false, hosts);
     }
 
-    private static ClusterState state(String pool, boolean attachable, HostNetworks... machines) {
+    private static ClusterState state(String pool, boolean attachable, HostNetworks... hosts) {
         var settings = new ClusterSettings(
                 Optional.empty(),
                 2,
@@ -123,8 +121,8 @@ class AddressSpaceTest {
                 Tasks.START,
                 false);
         var state = ClusterState.EMPTY.with(List.of(new Change.PutSettings(settings), new Change.PutNetwork(network)));
-        for (int index = 0; index < machines.length; index++) {
-            state = state.with(new Change.PutNode(node("n" + index, machines[index])));
+        for (int index = 0; index < hosts.length; index++) {
+            state = state.with(new Change.PutNode(node("n" + index, hosts[index])));
         }
         return state;
     }
@@ -144,7 +142,7 @@ class AddressSpaceTest {
                 Tasks.START);
     }
 
-    private static HostNetworks machine(String address, String... routes) {
+    private static HostNetworks host(String address, String... routes) {
         return HostNetworks.of(
                 List.of(Ipv4Address.parse(address).orElseThrow()),
                 Stream.of(routes).map(AddressSpaceTest::subnet).toList());

@@ -29,7 +29,7 @@ class DraftTest {
     @Test
     void aTickIsFullWhenTheErrorsOfItsTasksWouldNotFitIntoOneTransaction() {
         var observed = new Observed(Tasks.START, Tasks.START, Immutable.emptyMap());
-        var draft = new Draft(ClusterState.EMPTY, observed, () -> "id", Agenda.everything(ClusterState.EMPTY));
+        var draft = new Draft(ClusterState.EMPTY, observed, () -> "id", TickWork.everything(ClusterState.EMPTY));
         var error = "x".repeat(Limits.MESSAGE_LENGTH);
         int put = 0;
         while (draft.put(failed(put + 1, error))) {

@@ -15,34 +15,34 @@ class RequestExpiryTest {
     private static final Instant BEGIN = Instant.ofEpochSecond(1_800_000_000);
 
     /** Returns replies recorded one second apart. */
-    private static Answers answers(int count) {
-        var answers = Answers.NONE;
+    private static Answers responds(int count) {
+        var responses = Answers.NONE;
         for (int number = 1; number <= count; number++) {
-            answers = answers.with(
+            responses = responses.with(
                     List.of(new RequestId("request-" + number)),
                     new Answered(new Revision(number), BEGIN.plusSeconds(number)));
         }
-        return answers;
+        return responses;
     }
 
     @Test
     void theyGoInBatchesWhenTheOldestIsTooOld() {
-        var answers = answers(100);
-        var due = RequestExpiry.due(answers).orElseThrow();
+        var responses = responds(100);
+        var due = RequestExpiry.due(responses).orElseThrow();
         assertThat(due).isEqualTo(BEGIN.plusSeconds(1).plus(Limits.REQUEST_AGE).plus(Limits.REQUEST_AGE_SLACK));
-        assertThat(RequestExpiry.through(answers, due.minusNanos(1))).isEmpty();
-        assertThat(RequestExpiry.through(answers, due)).contains(new Revision(61));
+        assertThat(RequestExpiry.through(responses, due.minusNanos(1))).isEmpty();
+        assertThat(RequestExpiry.through(responses, due)).contains(new Revision(61));
     }
 
     @Test
     void theyGoWhenThereAreTooManyHoweverYoung() {
         int most = Limits.REQUESTS + Limits.REQUESTS_AT_ONCE;
-        var answers = answers(most);
-        assertThat(RequestExpiry.through(answers, BEGIN)).isEmpty();
-        answers = answers.with(
+        var responses = responds(most);
+        assertThat(RequestExpiry.through(responses, BEGIN)).isEmpty();
+        responses = responses.with(
                 List.of(new RequestId("one-more")), new Answered(new Revision(most + 1), BEGIN.plusSeconds(most)));
-        var through = RequestExpiry.through(answers, BEGIN).orElseThrow();
-        assertThat(answers.after(through).size()).isEqualTo(Limits.REQUESTS);
+        var through = RequestExpiry.through(responses, BEGIN).orElseThrow();
+        assertThat(responses.after(through).size()).isEqualTo(Limits.REQUESTS);
     }
 
     @Test

@@ -49,7 +49,7 @@ class ServiceAllocationTest {
     }
 
     @Test
-    void aServiceWhoseNameLeadsToItsTasksHasNone() {
+    void aServiceWhoseNameResolvesToItsTasksHasNone() {
         deploy(Specs.endpoint(on("back"), EndpointMode.DNSRR));
         assertThat(addresses()).isEmpty();
         deploy(on("back"));
@@ -134,7 +134,7 @@ class ServiceAllocationTest {
     private void put(Change... changes) {
         state = state.with(List.of(changes));
         var observed = new Observed(Tasks.START, Tasks.START, Immutable.emptyMap());
-        var draft = new Draft(state, observed, () -> "id", Agenda.everything(state));
+        var draft = new Draft(state, observed, () -> "id", TickWork.everything(state));
         new Allocator().run(draft);
         state = state.with(draft.changes());
     }

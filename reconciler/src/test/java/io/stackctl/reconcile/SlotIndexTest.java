@@ -19,7 +19,7 @@ class SlotIndexTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
-    void aRosterThatFollowedTheChangesIsTheOneThatIsMadeAnew(long seed) {
+    void aRosterThatFollowedTheChangesIsTheOneThatIsRecreated(long seed) {
         var random = new Random(seed);
         var there = new ArrayList<Task>();
         var table = TaskTable.EMPTY;
@@ -39,9 +39,9 @@ class SlotIndexTest {
                 table = table.with(task);
                 roster.put(task);
             }
-            var anew = SlotIndex.of(table.of(service));
-            assertThat(roster.places()).isEqualTo(anew.places());
-            assertThat(anew.places())
+            var again = SlotIndex.of(table.of(service));
+            assertThat(roster.places()).isEqualTo(again.places());
+            assertThat(again.places())
                     .allSatisfy(place -> assertThat(roster.place(place.slot())).contains(place));
         }
     }

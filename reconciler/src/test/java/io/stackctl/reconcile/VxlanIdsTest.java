@@ -29,7 +29,7 @@ class VxlanIdsTest {
     }
 
     @Test
-    void neitherJumboFramesNorANodeThatSaysNothingChangeTheUsualSize() {
+    void neitherJumboFramesNorANodeThatReportsNothingChangeTheUsualSize() {
         join(9000, 9000);
         assertThat(create("first", Map.of())).isEqualTo(1450);
         put(new Change.PutNode(Deploys.node("older")));
@@ -86,7 +86,7 @@ class VxlanIdsTest {
     private void put(Change change) {
         state = state.with(change);
         var observed = new Observed(Tasks.START, Tasks.START, Immutable.emptyMap());
-        var draft = new Draft(state, observed, () -> "id", Agenda.everything(state));
+        var draft = new Draft(state, observed, () -> "id", TickWork.everything(state));
         new Allocator().run(draft);
         state = state.with(draft.changes());
     }

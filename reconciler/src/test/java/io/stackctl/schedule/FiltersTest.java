@@ -150,7 +150,7 @@ class FiltersTest {
     }
 
     @Test
-    void aNodeWhoseEngineDoesNotAnswerTakesNothing() {
+    void aNodeWhoseEngineDoesNotRespondTakesNothing() {
         var old = ONE.description();
         var silent = Nodes.describe(
                 ONE,
@@ -266,7 +266,7 @@ class FiltersTest {
     }
 
     @Test
-    void aSlotWhoseOldTaskIsInTheWayMustStopItFirst() {
+    void aSlotWhoseOldTaskIsBlockingMustStopItFirst() {
         var cluster = new Cluster().with(ONE, TWO).with("a", 1, Specs.atMost(1)).with("a", 2, Specs.atMost(1));
         cluster.place("a", 2);
         var old = cluster.state().tasks().values().findFirst().orElseThrow();

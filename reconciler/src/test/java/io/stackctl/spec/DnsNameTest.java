@@ -32,7 +32,7 @@ class DnsNameTest {
      * A regular expression with a repeated group uses one stack frame per repetition, and would overflow on this input.
      */
     @Test
-    void aNameOfAnyLengthIsJudged() {
+    void aNameOfAnyLengthIsValidated() {
         assertThat(DnsName.valid("a-".repeat(1_000_000) + "a")).isFalse();
     }
 }

@@ -21,7 +21,7 @@ class Ipv6AddressTest {
         "1::, 1::",
         "0:0:0:0:0:0:0:1, ::1"
     })
-    void anAddressIsPrintedInOneWay(String text, String printed) {
+    void anAddressIsPrintedInOneForm(String text, String printed) {
         assertThat(Ipv6Address.parse(text)).map(Ipv6Address::toString).contains(printed);
     }
 

@@ -121,7 +121,7 @@ class GoTemplateTest {
                 "{{$x}} ~ undefined variable",
                 "{{.Name .Count}} ~ can't give argument to non-function",
             })
-    void aTemplateThatAsksForTheImpossibleSaysWhat(String template, String reason) {
+    void aTemplateThatRequestsTheImpossibleReportsWhat(String template, String reason) {
         assertThatThrownBy(() -> GoTemplate.parse(template).apply(ROW))
                 .isInstanceOf(TemplateException.class)
                 .hasMessageContaining(reason);
@@ -136,7 +136,7 @@ class GoTemplateTest {
     }
 
     @Test
-    void indentedJsonLooksAsDockerInspectPrintsIt() {
+    void indentedJsonAppearsAsDockerInspectPrintsIt() {
         assertThat(Json.indented(new Value.Items(List.of(Value.of(Map.of("Name", "a\"b\n"))))))
                 .isEqualTo("""
                         [
@@ -157,7 +157,7 @@ class GoTemplateTest {
     }
 
     @Test
-    void aTemplateOfAFileTellsTheLineOfAMistakeAndNoValue() {
+    void aTemplateOfAFileReportsTheLineOfAnErrorAndNoValue() {
         TemplateFunction secret = _ -> Value.of("hunter2");
         for (String action : List.of(
                 "{{ .Labels.none }}",
@@ -177,7 +177,7 @@ class GoTemplateTest {
     }
 
     @Test
-    void aTemplateThatMakesTooMuchIsGivenUp() {
+    void aTemplateThatProducesTooMuchIsGivenUp() {
         String doubling = "{{ $a := print .Name .Name }}" + "{{ $a = print $a $a }}".repeat(60) + "{{ len $a }}";
         String wide = "{{ printf \"" + "%9999s".repeat(200) + "\"" + " .Name".repeat(200) + " }}";
         String splitting = "{{ $a := printf \"%9999s\" \"\" }}" + "{{ range .Tags }}".repeat(50) + "{{ len $a }}"

@@ -66,7 +66,7 @@ class ServiceAddressesTest {
             new Change.PutTask(task("web", 4, "apart", "10.9.0.14", IN)))));
 
     @Test
-    void anAddressLeadsToTheTasksThatServeAndCanBeReached() {
+    void anAddressRoutesToTheTasksThatServeAndCanBeReached() {
         assertThat(served(start)).isEqualTo("[10.9.0.100=[10.9.0.11, 10.9.0.12]]");
     }
 
@@ -88,7 +88,7 @@ class ServiceAddressesTest {
     }
 
     @Test
-    void aTaskThatComesOrGoesIsToldAlone() {
+    void aTaskThatComesOrGoesIsReportedAlone() {
         var next = follow(new Change.PutTask(task("web", 3, "n2", "10.9.0.13", IN)));
         var delta =
                 PictureDelta.between(start.picture(NODE), next.picture(NODE)).services();
@@ -100,7 +100,7 @@ class ServiceAddressesTest {
     }
 
     @Test
-    void aNameLeadsToTheAddressOnNodesThatKnowItAndToTheTasksOnOthers() {
+    void aNameResolvesToTheAddressOnNodesThatKnowItAndToTheTasksOnOthers() {
         assertThat(names(start)).containsEntry("web", addresses("10.9.0.11", "10.9.0.12", "10.9.0.14"));
         var node = start.state().nodes().get(NODE).orElseThrow();
         var knows = node.with(node.description().withServiceAddresses(true), Instant.EPOCH);
@@ -185,26 +185,27 @@ class ServiceAddressesTest {
     private Pictures follow(Change... changes) {
         var after = start.state().with(List.of(changes)).restoredAs(new Revision(1), Instant.EPOCH);
         var next = start.next(after, List.of(changes));
-        var anew = Pictures.of(after).picture(NODE);
+        var again = Pictures.of(after).picture(NODE);
         var before = start.picture(NODE);
-        assertThat(next.picture(NODE)).isEqualTo(anew);
-        assertThat(PictureDelta.between(before, anew).appliedTo(before, new Revision(1)))
-                .isEqualTo(anew);
-        assertThat(PictureDelta.inDetail(before, anew).appliedTo(before, new Revision(1)))
-                .isEqualTo(anew);
+        assertThat(next.picture(NODE)).isEqualTo(again);
+        assertThat(PictureDelta.between(before, again).appliedTo(before, new Revision(1)))
+                .isEqualTo(again);
+        assertThat(PictureDelta.inDetail(before, again).appliedTo(before, new Revision(1)))
+                .isEqualTo(again);
         return next;
     }
 
-    private static String served(Pictures pictures) {
-        return String.valueOf(pictures.picture(NODE).services().get(BACK));
+    private static String served(Pictures nodeStates) {
+        return String.valueOf(nodeStates.picture(NODE).services().get(BACK));
     }
 
-    private static Map<String, List<Ipv4Address>> names(Pictures pictures) {
-        return Objects.requireNonNull(pictures.picture(NODE).zones().get(BACK)).names();
+    private static Map<String, List<Ipv4Address>> names(Pictures nodeStates) {
+        return Objects.requireNonNull(nodeStates.picture(NODE).zones().get(BACK))
+                .names();
     }
 
-    private static Table<Ipv4Address, String> reached(Pictures pictures) {
-        return Objects.requireNonNull(pictures.picture(NODE).endpoints().get(BACK));
+    private static Table<Ipv4Address, String> reached(Pictures nodeStates) {
+        return Objects.requireNonNull(nodeStates.picture(NODE).endpoints().get(BACK));
     }
 
     private static List<Ipv4Address> addresses(String... all) {

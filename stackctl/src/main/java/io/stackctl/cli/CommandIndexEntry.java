@@ -64,12 +64,12 @@ record CommandIndexEntry(int count, Optional<String> type, List<Part> parts) {
     /** Returns how many leading arguments match one of the names, or 0 if no name matches. */
     private static int named(String names, String... line) {
         for (var name : names.split("\t", -1)) {
-            var words = name.split(" ", -1);
+            var fields = name.split(" ", -1);
             int same = 0;
-            while (same < words.length && same < line.length && words[same].equals(line[same])) {
+            while (same < fields.length && same < line.length && fields[same].equals(line[same])) {
                 same++;
             }
-            if (same == words.length) {
+            if (same == fields.length) {
                 return same;
             }
         }

@@ -89,7 +89,7 @@ final class CommandIndexWriter {
 
     private static List<String> form(List<String> words, Branch branch) {
         var context = CommandContext.ofProcess();
-        var command = branch.made(context);
+        var command = branch.instantiate(context);
         var parts =
                 command.flatMap(_ -> parts(context, Manual.line(context, words).getCommandSpec()));
         if (parts.isEmpty()) {
@@ -98,7 +98,8 @@ final class CommandIndexWriter {
         var lines = new ArrayList<>(parts.get());
         var type = command.orElseThrow().getClass();
         if (Arrays.stream(type.getDeclaredConstructors())
-                .anyMatch(maker -> List.of(maker.getParameterTypes()).equals(List.of(CommandContext.class)))) {
+                .anyMatch(constructor ->
+                        List.of(constructor.getParameterTypes()).equals(List.of(CommandContext.class)))) {
             lines.addFirst(TYPE + "\t-\t" + type.getName());
         }
         return lines;

@@ -65,7 +65,7 @@ public final class CommandTree {
         boolean known = level.stream().anyMatch(branch -> branch.names().contains(word));
         for (Branch branch : level) {
             if (!known || branch.names().contains(word)) {
-                var child = line(branch.maker().apply(context));
+                var child = line(branch.factory().apply(context));
                 if (parent.getCommand() instanceof Stackctl && child.getCommand() instanceof ProjectCommand command) {
                     makeArgumentOptional(child.getCommandSpec(), command);
                 }

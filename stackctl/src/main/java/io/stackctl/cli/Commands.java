@@ -79,7 +79,7 @@ public final class Commands {
             leaf(RunCommand::new, "run"),
             leaf(EventsCommand::new, "events"),
             leaf(DashboardCommand::new, "dashboard"),
-            new Branch(CONFIG.names(), CONFIG.maker(), ContentCommands.of(ContentKind.CONFIG)),
+            new Branch(CONFIG.names(), CONFIG.factory(), ContentCommands.of(ContentKind.CONFIG)),
             leaf(ConvertCommand::new, "convert"),
             leaf(ExportCommand::new, "export"),
             leaf(ImportCommand::new, "import"),

@@ -64,8 +64,8 @@ final class DashboardCommand implements Callable<Integer> {
 
     /** Runs a command with the same connection options as the dashboard. */
     private CommandLines.Result run(List<String> line) {
-        var said = new ByteArrayOutputStream();
-        var stream = new PrintStream(said, true, StandardCharsets.UTF_8);
+        var output = new ByteArrayOutputStream();
+        var stream = new PrintStream(output, true, StandardCharsets.UTF_8);
         var terminal = new Terminal(stream, stream, InputStream.nullInputStream(), false, false);
         var options = new GlobalOptions();
         options.host = context.globals().host;
@@ -73,6 +73,6 @@ final class DashboardCommand implements Callable<Integer> {
         options.certificate = context.globals().certificate;
         var own = new CommandContext(terminal, context.environment(), context.clock(), context.connector(), options);
         int code = Stackctl.run(own, line.toArray(String[]::new));
-        return new CommandLines.Result(code, said.toString(StandardCharsets.UTF_8));
+        return new CommandLines.Result(code, output.toString(StandardCharsets.UTF_8));
     }
 }

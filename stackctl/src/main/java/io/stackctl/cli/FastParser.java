@@ -38,16 +38,17 @@ final class FastParser {
         var rest = List.of(line).subList(form.get().count(), line.length);
         var type = form.get().type();
         Optional<Callable<?>> command = type.isPresent()
-                ? Optional.of(made(type.get(), context))
-                : CommandTree.named(line).flatMap(branch -> branch.made(context));
-        return command.filter(made -> new FastParser(made, context, form.get().parts()).read(rest));
+                ? Optional.of(instantiate(type.get(), context))
+                : CommandTree.named(line).flatMap(branch -> branch.instantiate(context));
+        return command.filter(
+                instance -> new FastParser(instance, context, form.get().parts()).read(rest));
     }
 
-    private static Callable<?> made(String type, CommandContext context) {
+    private static Callable<?> instantiate(String type, CommandContext context) {
         try {
-            var maker = Class.forName(type).getDeclaredConstructor(CommandContext.class);
-            maker.setAccessible(true);
-            return (Callable<?>) maker.newInstance(context);
+            var constructor = Class.forName(type).getDeclaredConstructor(CommandContext.class);
+            constructor.setAccessible(true);
+            return (Callable<?>) constructor.newInstance(context);
         } catch (ReflectiveOperationException otherProgram) {
             throw new IllegalStateException("the command index belongs to a different build of stackctl", otherProgram);
         }
@@ -142,7 +143,7 @@ final class FastParser {
         }
         var last = names[names.length - 1];
         if (isMethod(last)) {
-            tell(owner, last, given);
+            setValue(owner, last, given);
         } else {
             set(owner, field(owner, last), given);
         }
@@ -153,7 +154,7 @@ final class FastParser {
     }
 
     @SuppressWarnings("unchecked") // List parts are always lists of strings.
-    private static void tell(Object owner, String method, Given given) {
+    private static void setValue(Object owner, String method, Given given) {
         if (given.part().isList()) {
             ((List<String>) call(owner, method)).add(given.value());
         } else {

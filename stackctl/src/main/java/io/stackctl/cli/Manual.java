@@ -30,8 +30,8 @@ final class Manual {
         for (var command : commands()) {
             var line = line(CommandContext.ofProcess(), command);
             if (!line.getCommandSpec().usageMessage().hidden()) {
-                var folder = Files.createDirectories(help.resolve(String.join("/", command)));
-                Files.writeString(folder.resolve("--help"), Help.of(line, TerminalWidth.USUAL));
+                var directory = Files.createDirectories(help.resolve(String.join("/", command)));
+                Files.writeString(directory.resolve("--help"), Help.of(line, TerminalWidth.USUAL));
                 Files.writeString(pages.resolve(ManPage.name(command) + ".1"), ManPage.of(command, line));
             }
         }

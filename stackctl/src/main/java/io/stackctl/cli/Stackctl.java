@@ -90,14 +90,14 @@ public final class Stackctl implements Callable<Integer> {
                 return (Integer) plain.get().call();
             }
         } catch (Exception failure) {
-            return tell(context, failure);
+            return report(context, failure);
         }
         var line = line(context, arguments);
         line.setParameterExceptionHandler((error, _) -> {
-            context.tell(UsageErrors.text(error));
+            context.printNotice(UsageErrors.text(error));
             return ExitCode.ERROR.number();
         });
-        line.setExecutionExceptionHandler((failure, _, _) -> tell(context, failure));
+        line.setExecutionExceptionHandler((failure, _, _) -> report(context, failure));
         line.setExecutionStrategy(parsed -> execute(context, parsed));
         line.setOut(writer(context.terminal().out()));
         line.setErr(writer(context.terminal().err()));
@@ -117,7 +117,7 @@ public final class Stackctl implements Callable<Integer> {
                             last, last.getCommandSpec().positionalParameters().getFirst(), "no project");
                 }
             } catch (CommandException failure) {
-                return tell(context, failure);
+                return report(context, failure);
             }
             return new CommandLine.RunLast().execute(parsed);
         }
@@ -126,12 +126,12 @@ public final class Stackctl implements Callable<Integer> {
     }
 
     /** Prints the failure and returns the exit code. */
-    private static int tell(CommandContext context, Exception failure) {
+    private static int report(CommandContext context, Exception failure) {
         var report = ErrorReport.of(failure);
-        if (failure instanceof CommandException command && command.coloured()) {
-            context.tellInColour(report.text());
+        if (failure instanceof CommandException command && command.colored()) {
+            context.printColoredNotice(report.text());
         } else {
-            context.tell(report.text());
+            context.printNotice(report.text());
         }
         if (failure instanceof ClusterException) {
             context.workflow()

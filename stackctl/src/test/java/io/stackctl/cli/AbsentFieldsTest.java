@@ -87,7 +87,7 @@ class AbsentFieldsTest {
     }
 
     @Test
-    void whatNoServiceHasIsAMistakeThatNamesWhatThereIs() {
+    void whatNoServiceHasIsAnErrorThatNamesWhatThereIs() {
         var run = CommandRun.of(cluster, "service", "inspect", "web", "-f", "{{.UpdateStatus.Stat}}");
         assertThat(run.code()).isEqualTo(1);
         assertThat(run.err())
@@ -118,9 +118,9 @@ class AbsentFieldsTest {
 
     @ParameterizedTest
     @MethodSource("inspected")
-    void eachFieldThatAnObjectMayHaveCanBeAskedFor(Inspected inspected) {
+    void eachFieldThatAnObjectMayHaveCanBeRequested(Inspected inspected) {
         var template = new StringBuilder();
-        ask(inspected.shape(), "", template);
+        query(inspected.shape(), "", template);
         var arguments = new ArrayList<>(inspected.command());
         arguments.addAll(List.of("--format", template.toString()));
         var run = CommandRun.of(cluster, arguments.toArray(String[]::new));
@@ -129,15 +129,15 @@ class AbsentFieldsTest {
     }
 
     /** Appends a template action for every field below the path, ranging over lists. */
-    private static void ask(Shape.Struct shape, String path, StringBuilder template) {
+    private static void query(Shape.Struct shape, String path, StringBuilder template) {
         shape.fields().forEach((name, field) -> {
             var at = path + "." + name;
             template.append("{{").append(at).append("}}");
             if (field instanceof Shape.Struct inner) {
-                ask(inner, at, template);
+                query(inner, at, template);
             } else if (field instanceof Shape.Items(Shape.Struct element)) {
                 template.append("{{range ").append(at).append("}}");
-                ask(element, "", template);
+                query(element, "", template);
                 template.append("{{end}}");
             }
         });

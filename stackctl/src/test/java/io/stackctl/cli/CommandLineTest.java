@@ -40,7 +40,7 @@ class CommandLineTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("commands")
-    void everyCommandEndsWithOneOnABadFlagAndSaysWhereToReadOn(List<String> path) {
+    void everyCommandExitsWithCode1OnABadFlagAndReportsWhereToReadOn(List<String> path) {
         var run = CommandRun.withoutDaemon(words(path, "--no-such-flag"));
         assertThat(run.code()).isEqualTo(1);
         assertThat(run.out()).isEmpty();
@@ -97,7 +97,7 @@ class CommandLineTest {
                 "ls --host=/y.sock ~ no daemon at unix:///y.sock",
                 "help nothing ~ unknown command: stackctl nothing",
             })
-    void mistakesOnTheCommandLineEndWithOneAndAPlainText(String line, String text) {
+    void errorsOnTheCommandLineExitWithCode1AndAPlainText(String line, String text) {
         var run = CommandRun.withoutDaemon(line.split(" ", -1));
         assertThat(run.err()).startsWith(text);
         assertThat(run.code()).isEqualTo(1);
@@ -105,14 +105,14 @@ class CommandLineTest {
     }
 
     @Test
-    void anEmptyStackNameIsRefusedInDockersWords() {
+    void anEmptyStackNameIsRefusedWithDockersMessage() {
         var run = CommandRun.withoutDaemon("ps", " '' ");
         assertThat(run.code()).isEqualTo(1);
         assertThat(run.err()).isEqualTo("invalid stack name: \" '' \"\n");
     }
 
     @Test
-    void alongTheWayOnlyTheCommandsOfThePathAreMade() {
+    void onlyTheCommandsOnThePathAreCreated() {
         var line = CommandTree.build(CommandContext.ofProcess(), "-H", "secret", "stack", "ls");
         assertThat(line.getSubcommands().keySet()).containsExactly("stack");
         var stack = Objects.requireNonNull(line.getSubcommands().get("stack"));

@@ -29,14 +29,14 @@ class CompletionTest {
         cluster.close();
     }
 
-    private static String[] asked(String line) {
+    private static String[] requested(String line) {
         return Stream.concat(Stream.of("__complete", "--"), Stream.of(line.split(" ", -1)))
                 .toArray(String[]::new);
     }
 
     /** Returns the completion candidates without their descriptions. */
     private List<String> completed(String line) {
-        var run = CommandRun.of(cluster, asked(line));
+        var run = CommandRun.of(cluster, requested(line));
         assertThat(run.code()).as(run.err()).isZero();
         assertThat(run.err()).isEmpty();
         var words = new ArrayList<String>();
@@ -94,7 +94,7 @@ class CompletionTest {
 
     @Test
     void everyCommandIsProposedByItsFirstNameAndWithItsMeaning() {
-        var run = CommandRun.of(cluster, asked("node "));
+        var run = CommandRun.of(cluster, requested("node "));
         assertThat(run.out())
                 .startsWith("demote\tDemote one or more managers ")
                 .contains("\nls\tList nodes in the swarm\n")
@@ -102,9 +102,9 @@ class CompletionTest {
     }
 
     @Test
-    void whereNoDaemonAnswersThereAreWordsButNoNames() {
-        assertThat(CommandRun.withoutDaemon(asked("config l")).out()).startsWith("ls\t");
-        var names = CommandRun.withoutDaemon(asked("ps "));
+    void whereNoDaemonRespondsThereAreWordsButNoNames() {
+        assertThat(CommandRun.withoutDaemon(requested("config l")).out()).startsWith("ls\t");
+        var names = CommandRun.withoutDaemon(requested("ps "));
         assertThat(names.out() + names.err()).isEmpty();
         assertThat(names.code()).isZero();
     }

@@ -10,10 +10,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ComposeCommandsTest {
     @TempDir
-    Path folder;
+    Path directory;
 
     @Test
-    void validateTellsEveryMistakeAndFails() throws IOException {
+    void validateReportsEveryErrorAndFails() throws IOException {
         String file = write("compose.yml", "services:\n  web:\n    imag: nginx\n    replicas: 2\n");
 
         CommandRun run = CommandRun.withoutDaemon("validate", "-c", file);
@@ -23,7 +23,7 @@ class ComposeCommandsTest {
     }
 
     @Test
-    void validateAcceptsASoundFileWithoutAWord() throws IOException {
+    void validateAcceptsASoundFileSilently() throws IOException {
         String file = write("compose.yml", "services:\n  web:\n    image: nginx\n");
 
         CommandRun run = CommandRun.withoutDaemon("validate", "-c", file);
@@ -126,7 +126,7 @@ class ComposeCommandsTest {
     }
 
     @Test
-    void variablesComeFromTheFileBesideTheFirstWithAWordOnIt() throws IOException {
+    void variablesComeFromTheFileBesideTheFirstWithANotice() throws IOException {
         String file = write("compose.yml", "services:\n  web:\n    image: nginx:${TAG}\n");
         String _ = write(".env", "export TAG='1.27' # pinned\n");
 
@@ -150,7 +150,7 @@ class ComposeCommandsTest {
     }
 
     @Test
-    void aDollarInAPasswordIsToldWithFileAndLineButWithoutThePassword() throws IOException {
+    void aDollarInAPasswordIsReportedWithFileAndLineButWithoutThePassword() throws IOException {
         String file = write("compose.yml", "services:\n  web:\n    image: nginx\n    user: ${PW}\n");
         String _ = write(".env", "A=1\nPW=secret$word!\n");
 
@@ -206,6 +206,6 @@ class ComposeCommandsTest {
     }
 
     private String write(String name, String text) throws IOException {
-        return Files.writeString(folder.resolve(name), text).toString();
+        return Files.writeString(directory.resolve(name), text).toString();
     }
 }

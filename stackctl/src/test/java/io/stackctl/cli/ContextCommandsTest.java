@@ -14,12 +14,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ContextCommandsTest {
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     /** Runs without a daemon, so the error shows which address was selected. */
     private CommandRun run(Map<String, String> variables, String... arguments) {
         var environment = new HashMap<>(variables);
-        environment.put("STACKCTL_CONFIG", folder.toString());
+        environment.put("STACKCTL_CONFIG", directory.toString());
         return CommandRun.withoutDaemonIn(environment, arguments);
     }
 
@@ -46,7 +46,7 @@ class ContextCommandsTest {
     }
 
     @Test
-    void whatIsSaidWinsOverTheEnvironmentAndThatOverWhatIsUsed() {
+    void aFlagWinsOverTheEnvironmentAndThatOverWhatIsUsed() {
         create();
         assertThat(run("context create other --host unix:///o.sock").code()).isZero();
         assertThat(run("context use other").code()).isZero();
@@ -125,7 +125,7 @@ class ContextCommandsTest {
                 "context inspect none ~ context \"none\" does not exist",
                 "--context none ls ~ context \"none\" does not exist",
             })
-    void mistakesEndWithOneAndAPlainText(String line, String text) {
+    void errorsExitWithCode1AndAPlainText(String line, String text) {
         create();
         var run = run(line);
         assertThat(run.err()).startsWith(text);
@@ -159,7 +159,7 @@ class ContextCommandsTest {
     @Test
     void aFileThatIsNoContextIsNamed() throws Exception {
         create();
-        var file = folder.resolve("contexts/production.properties");
+        var file = directory.resolve("contexts/production.properties");
         Files.writeString(file, "nothing");
         var run = run(Map.of(), Arrays.asList("--context", "production", "ls").toArray(String[]::new));
         assertThat(run.code()).isEqualTo(1);

@@ -11,10 +11,10 @@ import tools.jackson.databind.json.JsonMapper;
 
 class ConvertCommandTest {
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     private String file() throws IOException {
-        return Files.writeString(folder.resolve("stack.yml"), """
+        return Files.writeString(directory.resolve("stack.yml"), """
                 services:
                   app:
                     image: app:1
@@ -29,7 +29,7 @@ class ConvertCommandTest {
     }
 
     @Test
-    void whatADeployHonoursIsInTheRequestOrInAWarning() throws IOException {
+    void whatADeployHonorsIsInTheRequestOrInAWarning() throws IOException {
         var run = CommandRun.withoutDaemon("convert", "-c", file(), "demo");
 
         var service = JsonMapper.shared().readTree(run.out()).at("/1/body");

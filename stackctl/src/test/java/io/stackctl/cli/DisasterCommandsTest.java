@@ -15,7 +15,7 @@ class DisasterCommandsTest {
     private final FakeCluster cluster = new FakeCluster();
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     @AfterEach
     void close() {
@@ -42,8 +42,8 @@ class DisasterCommandsTest {
     }
 
     @Test
-    void aBackupIsAFileThatOnlyItsOwnerReadsAndTellsHowToRestoreIt() throws Exception {
-        var file = folder.resolve("today.backup");
+    void aBackupIsAFileThatOnlyItsOwnerReadsAndReportsHowToRestoreIt() throws Exception {
+        var file = directory.resolve("today.backup");
         var run = backup(file);
         assertThat(run.code()).as(run.err()).isZero();
         assertThat(run.out()).isEqualTo(file + "\n");
@@ -59,7 +59,7 @@ class DisasterCommandsTest {
 
     @Test
     void aBackupNeverOverwrites() throws Exception {
-        var file = Files.writeString(folder.resolve("today.backup"), "yesterday's");
+        var file = Files.writeString(directory.resolve("today.backup"), "yesterday's");
         var run = backup(file);
         assertThat(run.code()).isEqualTo(1);
         assertThat(run.err()).contains("already exists, and a backup never overwrites");
@@ -69,22 +69,22 @@ class DisasterCommandsTest {
     @Test
     void aBackupThatBreaksOffLeavesNothing() throws Exception {
         cluster.disaster.failure = Optional.of(Status.UNAVAILABLE.withDescription("the manager is stopping"));
-        var run = backup(folder.resolve("today.backup"));
+        var run = backup(directory.resolve("today.backup"));
         assertThat(run.code()).isEqualTo(1);
         assertThat(run.err()).contains("the manager is stopping");
-        assertThat(folder).isEmptyDirectory();
+        assertThat(directory).isEmptyDirectory();
     }
 
     @Test
-    void aBackupThatCannotBeWrittenSaysWhy() {
-        var run = backup(folder.resolve("no/such/folder.backup"));
+    void aBackupThatCannotBeWrittenReportsWhy() {
+        var run = backup(directory.resolve("no/such/folder.backup"));
         assertThat(run.code()).isEqualTo(1);
         assertThat(run.err()).contains("cannot write ").contains("no such file or directory");
     }
 
     @Test
     void aPassphraseHasToBeGivenAndLongEnough() throws Exception {
-        var file = folder.resolve("today.backup").toString();
+        var file = directory.resolve("today.backup").toString();
         var without = CommandRun.of(cluster, "cluster", "backup", "-o", file);
         assertThat(without.code()).isEqualTo(1);
         assertThat(without.err()).contains("no passphrase given: provide one with --passphrase-file");
@@ -95,12 +95,12 @@ class DisasterCommandsTest {
 
         var missing = CommandRun.of(cluster, "cluster", "backup", "-o", file, "--passphrase-file", file + ".none");
         assertThat(missing.err()).contains("cannot read ").contains("no such file or directory");
-        assertThat(folder).isEmptyDirectory();
+        assertThat(directory).isEmptyDirectory();
     }
 
     @Test
-    void aRestoreHandsTheWholeFileOverAndSaysWhoIsNotBack() throws Exception {
-        var file = Files.writeString(folder.resolve("today.backup"), "x".repeat(300_000) + "end");
+    void aRestoreHandsTheWholeFileOverAndReportsWhoIsNotBack() throws Exception {
+        var file = Files.writeString(directory.resolve("today.backup"), "x".repeat(300_000) + "end");
         var run = restore(file, "--node", "node-a");
         assertThat(run.code()).as(run.err()).isZero();
         assertThat(run.out())
@@ -119,28 +119,28 @@ class DisasterCommandsTest {
     /** The restored cluster is locked from the start, and no other manager is left to supply the key. */
     @Test
     void aRestoreOfALockedClusterShowsTheKeyThatItsNextStartNeeds() throws Exception {
-        var file = Files.writeString(folder.resolve("today.backup"), "sealed");
+        var file = Files.writeString(directory.resolve("today.backup"), "sealed");
         assertThat(restore(file).out()).doesNotContain("swarm unlock");
         cluster.disaster.unlockKey = "SWMKEY-1-abc";
         assertThat(restore(file).out()).contains("stackctl swarm unlock", "    SWMKEY-1-abc\n");
     }
 
     @Test
-    void aManagerThatGoesOnAloneIsReachedWhereItsOperatorSays() {
+    void aManagerThatContinuesAloneIsReachedWhereItsOperatorSpecifies() {
         var run = CommandRun.of(cluster, "swarm", "init", "--force-new-cluster", "--advertise-addr", "192.0.2.7");
         assertThat(run.out()).contains("    stackctl swarm join --token SWMTKN-1-digest-secret 192.0.2.7:2377");
     }
 
     @Test
-    void aRestoreThatIsRefusedSaysWhy() throws Exception {
-        var file = Files.writeString(folder.resolve("today.backup"), "sealed");
+    void aRestoreThatIsRefusedReportsWhy() throws Exception {
+        var file = Files.writeString(directory.resolve("today.backup"), "sealed");
         cluster.disaster.failure =
                 Optional.of(Status.FAILED_PRECONDITION.withDescription("This node is already part of a swarm."));
         var run = restore(file);
         assertThat(run.code()).isEqualTo(1);
         assertThat(run.err()).startsWith("This node is already part of a swarm.");
 
-        var missing = restore(folder.resolve("none.backup"));
+        var missing = restore(directory.resolve("none.backup"));
         assertThat(missing.code()).isEqualTo(1);
         assertThat(missing.err()).contains("none.backup: no such file or directory");
 
@@ -150,7 +150,7 @@ class DisasterCommandsTest {
     }
 
     @Test
-    void aManagerThatGoesOnAloneSaysWhoIsGoneUnderBothNames() {
+    void aManagerThatContinuesAloneReportsWhoIsGoneUnderBothNames() {
         for (var words : new String[][] {{"cluster", "recover"}, {"swarm", "init", "--force-new-cluster"}}) {
             var run = CommandRun.of(cluster, words);
             assertThat(run.code()).as(run.err()).isZero();

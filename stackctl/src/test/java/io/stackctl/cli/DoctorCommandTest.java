@@ -7,18 +7,18 @@ import org.junit.jupiter.api.Test;
 
 class DoctorCommandTest {
     @Test
-    void whereNoDaemonAnswersThatIsTheFinding() {
+    void whereNoDaemonRespondsThatIsTheFinding() {
         var run = CommandRun.withoutDaemon("doctor");
         assertThat(run.code()).isEqualTo(1);
         assertThat(run.out().lines().map(line -> line.replaceAll(" {2,}", "|")))
                 .containsExactly(
                         "LEVEL|CHECK|FINDING|REMEDY",
                         "fail|daemon|no daemon at unix:///run/stackctl/stackctl.sock|start the daemon: "
-                                + DaemonHint.ofThisMachine().command());
+                                + DaemonHint.ofThisHost().command());
     }
 
     @Test
-    void anEngineThatDoesNotAnswerFailsAndJsonIsOneDocument() {
+    void anEngineThatDoesNotRespondFailsAndJsonIsOneDocument() {
         try (var cluster = new FakeCluster()) {
             var run = CommandRun.of(cluster, "doctor", "-o", "json");
             assertThat(run.code()).isEqualTo(1);

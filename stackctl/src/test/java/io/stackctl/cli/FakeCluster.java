@@ -96,11 +96,11 @@ public final class FakeCluster implements AutoCloseable {
     final List<String> removedServices = new CopyOnWriteArrayList<>();
 
     /** The event watch requests received. The first one fails as if its manager were lost. */
-    final List<WatchEventsRequest> eventsAsked = new CopyOnWriteArrayList<>();
+    final List<WatchEventsRequest> eventsRequested = new CopyOnWriteArrayList<>();
 
     final List<ContentSummaryMessage> contents = new CopyOnWriteArrayList<>();
     public final List<LogLine> lines = new CopyOnWriteArrayList<>();
-    final List<LogsRequest> logsAsked = new CopyOnWriteArrayList<>();
+    final List<LogsRequest> logsRequested = new CopyOnWriteArrayList<>();
     final List<String> stacks = new CopyOnWriteArrayList<>(List.of("demo"));
     public volatile DeployReply deployed = DeployReply.newBuilder()
             .setRevision(100)
@@ -132,7 +132,7 @@ public final class FakeCluster implements AutoCloseable {
             server = InProcessServerBuilder.forName(name)
                     .addService(new Control())
                     .addService(new FakeDaemon(disaster))
-                    .addService(new FakeEvents(eventsAsked))
+                    .addService(new FakeEvents(eventsRequested))
                     .addService(operations)
                     .build()
                     .start();
@@ -150,7 +150,7 @@ public final class FakeCluster implements AutoCloseable {
         server.shutdownNow();
     }
 
-    static <T> void answer(StreamObserver<T> to, T message) {
+    static <T> void respond(StreamObserver<T> to, T message) {
         to.onNext(message);
         to.onCompleted();
     }
@@ -220,7 +220,7 @@ public final class FakeCluster implements AutoCloseable {
                         .withDescription("no node in the cluster can run service \"demo_web\"")
                         .asException(trailers));
             } else {
-                answer(to, deployed);
+                respond(to, deployed);
             }
         }
 
@@ -229,7 +229,7 @@ public final class FakeCluster implements AutoCloseable {
             if (deploys.isEmpty()) {
                 to.onError(Status.NOT_FOUND.asException());
             } else {
-                answer(to, deploys.getLast().getStack());
+                respond(to, deploys.getLast().getStack());
             }
         }
 
@@ -241,14 +241,14 @@ public final class FakeCluster implements AutoCloseable {
         @Override
         public void planStack(DeployRequest request, StreamObserver<PlanMessage> to) {
             deploys.add(request);
-            answer(to, plan);
+            respond(to, plan);
         }
 
         @Override
         public void rollbackStack(RollbackStackRequest request, StreamObserver<DeployReply> to) {
             rollbacks.add(request);
             tokens.add(request.getLockToken());
-            answer(to, deployed);
+            respond(to, deployed);
         }
 
         @Override
@@ -264,7 +264,7 @@ public final class FakeCluster implements AutoCloseable {
                     reply.addRemovedBuilder().setStack(stack).setKind(kind).setName(stack + "_" + kind);
                 }
             }
-            answer(to, reply.build());
+            respond(to, reply.build());
         }
 
         @Override
@@ -280,7 +280,7 @@ public final class FakeCluster implements AutoCloseable {
                         .setStack(StackCodec.toMessage(new Stack(new StackId("id-" + stack), stack, revisions, false)))
                         .setServices(inStack(stack).size()));
             }
-            answer(to, reply.build());
+            respond(to, reply.build());
         }
 
         @Override
@@ -292,24 +292,24 @@ public final class FakeCluster implements AutoCloseable {
                     .forEach(service -> reply.addServices(message(service)));
             wanted.removeIf(each ->
                     inStack("").stream().anyMatch(service -> service.name().equals(each)));
-            answer(to, reply.addAllNotFound(wanted).build());
+            respond(to, reply.addAllNotFound(wanted).build());
         }
 
         @Override
         public void createService(CreateServiceRequest request, StreamObserver<ServiceReply> to) {
-            answer(to, new FakeServices(losesServices ? new ArrayList<>() : services).create(request));
+            respond(to, new FakeServices(losesServices ? new ArrayList<>() : services).create(request));
         }
 
         @Override
         public void removeServices(RemoveContentsRequest request, StreamObserver<RemoveContentsReply> to) {
             removedServices.addAll(request.getNamesOrIdsList());
-            answer(to, RemoveContentsReply.getDefaultInstance());
+            respond(to, RemoveContentsReply.getDefaultInstance());
         }
 
         @Override
         public void updateService(UpdateServiceRequest request, StreamObserver<ServiceReply> to) {
             updates.add(request);
-            answer(to, new FakeServices(services).update(request));
+            respond(to, new FakeServices(services).update(request));
         }
 
         @Override
@@ -317,7 +317,7 @@ public final class FakeCluster implements AutoCloseable {
             var reply = ListTasksReply.newBuilder();
             inStack(request.getStack()).forEach(service -> reply.addServices(message(service)));
             reply.addNodes(NodeCodec.toMessage(Samples.NODE_A)).addNodes(NodeCodec.toMessage(Samples.NODE_B));
-            answer(to, reply.build());
+            respond(to, reply.build());
         }
 
         @Override
@@ -326,13 +326,13 @@ public final class FakeCluster implements AutoCloseable {
                     .setId("id-front")
                     .setName("front")
                     .setDriver("overlay");
-            answer(to, ListNetworksReply.newBuilder().addNetworks(network).build());
+            respond(to, ListNetworksReply.newBuilder().addNetworks(network).build());
         }
 
         @Override
         public void updateNode(UpdateNodeRequest request, StreamObserver<UpdateNodeReply> to) {
             if (nodeUpdateFailures.isEmpty()) {
-                answer(to, UpdateNodeReply.newBuilder().setChanged(true).build());
+                respond(to, UpdateNodeReply.newBuilder().setChanged(true).build());
             } else {
                 to.onError(nodeUpdateFailures.removeFirst().asException());
             }
@@ -340,7 +340,7 @@ public final class FakeCluster implements AutoCloseable {
 
         @Override
         public void listNodes(ListNodesRequest request, StreamObserver<ListNodesReply> to) {
-            answer(
+            respond(
                     to,
                     ListNodesReply.newBuilder()
                             .addNodes(NodeCodec.toMessage(Samples.NODE_B))
@@ -354,23 +354,23 @@ public final class FakeCluster implements AutoCloseable {
         @Override
         public void createSecret(CreateContentRequest request, StreamObserver<CreateContentReply> to) {
             created.add(request);
-            answer(to, CreateContentReply.newBuilder().setId("secret-id").build());
+            respond(to, CreateContentReply.newBuilder().setId("secret-id").build());
         }
 
         @Override
         public void createConfig(CreateContentRequest request, StreamObserver<CreateContentReply> to) {
             created.add(request);
-            answer(to, CreateContentReply.newBuilder().setId("config-id").build());
+            respond(to, CreateContentReply.newBuilder().setId("config-id").build());
         }
 
         @Override
         public void listSecrets(ListContentsRequest request, StreamObserver<ListContentsReply> to) {
-            answer(to, listed(request));
+            respond(to, listed(request));
         }
 
         @Override
         public void listConfigs(ListContentsRequest request, StreamObserver<ListContentsReply> to) {
-            answer(to, listed(request));
+            respond(to, listed(request));
         }
 
         private ListContentsReply listed(ListContentsRequest request) {
@@ -396,12 +396,12 @@ public final class FakeCluster implements AutoCloseable {
                 }
                 reply.addResults(result);
             }
-            answer(to, reply.build());
+            respond(to, reply.build());
         }
 
         @Override
         public void logs(LogsRequest request, StreamObserver<LogLine> to) {
-            logsAsked.add(request);
+            logsRequested.add(request);
             lines.forEach(to::onNext);
             to.onCompleted();
         }

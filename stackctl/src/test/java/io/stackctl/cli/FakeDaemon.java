@@ -29,7 +29,7 @@ final class FakeDaemon extends DaemonGrpc.DaemonImplBase {
 
     @Override
     public void status(DaemonStatusRequest request, StreamObserver<DaemonStatusReply> to) {
-        FakeCluster.answer(
+        FakeCluster.respond(
                 to,
                 DaemonStatusReply.newBuilder()
                         .setVersion("0.1.0")
@@ -59,7 +59,7 @@ final class FakeDaemon extends DaemonGrpc.DaemonImplBase {
 
     @Override
     public void initCluster(InitClusterRequest request, StreamObserver<InitClusterReply> to) {
-        FakeCluster.answer(
+        FakeCluster.respond(
                 to,
                 InitClusterReply.newBuilder()
                         .setNodeId("id-node-a")
@@ -71,7 +71,7 @@ final class FakeDaemon extends DaemonGrpc.DaemonImplBase {
     @Override
     public void joinCluster(JoinClusterRequest request, StreamObserver<JoinClusterReply> to) {
         if (request.getToken().equals("SWMTKN-1-digest-secret")) {
-            FakeCluster.answer(
+            FakeCluster.respond(
                     to, JoinClusterReply.newBuilder().setNodeId("id-node-b").build());
         } else {
             to.onError(Status.INVALID_ARGUMENT
@@ -93,7 +93,7 @@ final class FakeDaemon extends DaemonGrpc.DaemonImplBase {
     @Override
     public void moveNode(MoveNodeRequest request, StreamObserver<MoveNodeReply> to) {
         disaster.address = request.getAdvertiseAddress();
-        FakeCluster.answer(
+        FakeCluster.respond(
                 to,
                 MoveNodeReply.newBuilder()
                         .setAddress(request.getAdvertiseAddress() + ":2377")
@@ -103,7 +103,7 @@ final class FakeDaemon extends DaemonGrpc.DaemonImplBase {
     @Override
     public void leaveCluster(LeaveClusterRequest request, StreamObserver<LeaveClusterReply> to) {
         if (request.getForce()) {
-            FakeCluster.answer(to, LeaveClusterReply.getDefaultInstance());
+            FakeCluster.respond(to, LeaveClusterReply.getDefaultInstance());
         } else {
             to.onError(Status.FAILED_PRECONDITION
                     .withDescription("You are attempting to leave the swarm")

@@ -9,16 +9,16 @@ import java.util.List;
 
 /** Records the event watch requests of a {@link FakeCluster}. The first one fails as if its manager were lost. */
 final class FakeEvents extends EventsGrpc.EventsImplBase {
-    private final List<WatchEventsRequest> asked;
+    private final List<WatchEventsRequest> requested;
 
-    FakeEvents(List<WatchEventsRequest> asked) {
-        this.asked = asked;
+    FakeEvents(List<WatchEventsRequest> requested) {
+        this.requested = requested;
     }
 
     @Override
     public void watch(WatchEventsRequest request, StreamObserver<EventMessage> to) {
-        asked.add(request);
-        if (asked.size() == 1) {
+        requested.add(request);
+        if (requested.size() == 1) {
             to.onError(Status.UNAVAILABLE.asException());
         } else {
             to.onCompleted();

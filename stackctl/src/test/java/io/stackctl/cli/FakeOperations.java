@@ -11,7 +11,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Records manual operations on the services of a {@link FakeCluster} and reports them as applied. */
 final class FakeOperations extends OperationsGrpc.OperationsImplBase {
-    final List<OperateRequest> asked = new CopyOnWriteArrayList<>();
+    final List<OperateRequest> requested = new CopyOnWriteArrayList<>();
 
     private final List<ServiceState> services;
 
@@ -21,7 +21,7 @@ final class FakeOperations extends OperationsGrpc.OperationsImplBase {
 
     @Override
     public void operate(OperateRequest request, StreamObserver<OperateReply> to) {
-        asked.add(request);
+        requested.add(request);
         var reply = OperateReply.newBuilder().setRevision(100);
         for (var name : request.getNamesList()) {
             for (var service : services) {
@@ -39,6 +39,6 @@ final class FakeOperations extends OperationsGrpc.OperationsImplBase {
                 }
             }
         }
-        FakeCluster.answer(to, reply.build());
+        FakeCluster.respond(to, reply.build());
     }
 }

@@ -15,13 +15,13 @@ import org.junit.jupiter.api.io.TempDir;
 /** Checks that the fast parser and picocli read simple command lines identically. */
 class FastParserTest {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private Path forms = Path.of("");
 
     @BeforeEach
     void writeForms() throws IOException {
-        forms = folder.resolve("forms");
+        forms = directory.resolve("forms");
         CommandIndexWriter.main(new String[] {forms.toString()});
     }
 
@@ -138,7 +138,7 @@ class FastParserTest {
 
     @Test
     void withoutFormsTheParserReadsEverything() {
-        assertThat(FastParser.command(CommandContext.ofProcess(), folder.resolve("none"), "ls"))
+        assertThat(FastParser.command(CommandContext.ofProcess(), directory.resolve("none"), "ls"))
                 .isEmpty();
     }
 }

@@ -34,7 +34,7 @@ class HelpTest {
     }
 
     @Test
-    void everyWayToAskGivesTheSameHelp() {
+    void everyFormOfTheRequestGivesTheSameHelp() {
         var help = CommandRun.withoutDaemon("node", "--help").out();
         assertThat(help).startsWith("Usage:  stackctl node COMMAND\n").contains("\nCommands:\n");
         assertThat(List.of(

@@ -30,13 +30,13 @@ class LockingCommandsTest {
             .build();
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     private final FakeCluster cluster = new FakeCluster();
 
     @BeforeEach
     void converged() throws IOException {
-        Files.writeString(folder.resolve("c.yml"), "services:\n  web:\n    image: app:1\n");
+        Files.writeString(directory.resolve("c.yml"), "services:\n  web:\n    image: app:1\n");
         cluster.states.add(
                 status(101, StackPhase.SETTLED, service("web").task(serving(1)).build()));
     }
@@ -49,7 +49,7 @@ class LockingCommandsTest {
     private CommandRun run(String command, String... options) {
         var words = new ArrayList<>(List.of(command));
         if (command.equals("deploy")) {
-            words.addAll(List.of("-c", folder.resolve("c.yml").toString()));
+            words.addAll(List.of("-c", directory.resolve("c.yml").toString()));
         }
         words.addAll(List.of(options));
         words.add("demo");
@@ -58,7 +58,7 @@ class LockingCommandsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"deploy", "rollback", "rm"})
-    void whoeverWaitsHearsForWhomAndThenGoesOn(String command) {
+    void aClientThatWaitsLearnsForWhomAndThenContinues(String command) {
         cluster.holders.add(ANN);
         var run = run(command, "--detach");
         assertThat(run.err()).contains("waiting: stack demo is locked by ann (deploy) since " + Samples.START);
@@ -84,7 +84,7 @@ class LockingCommandsTest {
     }
 
     @Test
-    void withoutAWishToWaitItEndsAtOnce() {
+    void withoutARequestToWaitItEndsAtOnce() {
         cluster.holders.add(ANN);
         cluster.held = true;
         var run = run("deploy", "--lock-wait", "0");

@@ -15,7 +15,7 @@ class LostConnectionsTest {
     }
 
     @Test
-    void aRunWhoseTaskSomebodyRemovesEndsAndLeavesNothing() {
+    void aRunWhoseTaskAnotherProcessRemovesEndsAndLeavesNothing() {
         cluster.losesServices = true;
         var run = CommandRun.of(cluster, "run", "--name", "once", "app:1", "true");
         assertThat(run.code()).isEqualTo(1);
@@ -27,9 +27,9 @@ class LostConnectionsTest {
     void eventsFromNowOnAreThoseSinceTheCommandBeganAlsoAtTheNextManager() {
         var run = CommandRun.of(cluster, "events", "-f");
         assertThat(run.code()).as(run.err()).isZero();
-        assertThat(cluster.eventsAsked).hasSize(2);
-        assertThat(cluster.eventsAsked.getFirst().getNews()).isTrue();
-        assertThat(cluster.eventsAsked.getLast().getNews()).isFalse();
-        assertThat(cluster.eventsAsked.getLast().getSince()).isPositive();
+        assertThat(cluster.eventsRequested).hasSize(2);
+        assertThat(cluster.eventsRequested.getFirst().getOnlyNew()).isTrue();
+        assertThat(cluster.eventsRequested.getLast().getOnlyNew()).isFalse();
+        assertThat(cluster.eventsRequested.getLast().getSince()).isPositive();
     }
 }

@@ -12,27 +12,27 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests the help files and man pages that packages ship. */
 class ManualTest {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @BeforeEach
     void write() throws IOException {
         Manual.main(new String[] {
-            folder.resolve("help").toString(), folder.resolve("man").toString()
+            directory.resolve("help").toString(), directory.resolve("man").toString()
         });
     }
 
     @Test
     void theHelpOfEachCommandIsWhatTheCommandItselfShows() throws IOException {
-        assertThat(folder.resolve("help/--help"))
+        assertThat(directory.resolve("help/--help"))
                 .hasContent(CommandRun.withoutDaemon("--help").out());
-        assertThat(folder.resolve("help/node/ls/--help"))
+        assertThat(directory.resolve("help/node/ls/--help"))
                 .hasContent(CommandRun.withoutDaemon("node", "ls", "--help").out());
-        assertThat(folder.resolve("help/__complete")).doesNotExist();
+        assertThat(directory.resolve("help/__complete")).doesNotExist();
     }
 
     @Test
     void aPageNamesOptionsArgumentsExamplesAndThePageAbove() throws IOException {
-        assertThat(Files.readString(folder.resolve("man/stackctl-secret-rm.1")))
+        assertThat(Files.readString(directory.resolve("man/stackctl-secret-rm.1")))
                 .startsWith(".TH STACKCTL-SECRET-RM 1 ")
                 .contains(
                         ".SH NAME\nstackctl-secret-rm \\- Remove one or more secrets\n",
@@ -44,7 +44,7 @@ class ManualTest {
 
     @Test
     void thePageOfAGroupLeadsToItsCommands() throws IOException {
-        assertThat(Files.readString(folder.resolve("man/stackctl-node.1")))
+        assertThat(Files.readString(directory.resolve("man/stackctl-node.1")))
                 .contains(".SH COMMANDS\n", ".TP\n.BR stackctl-node-ls (1)\nList nodes in the swarm\n");
     }
 }

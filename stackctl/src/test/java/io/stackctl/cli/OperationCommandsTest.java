@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests commands that act on services without changing their specs. */
 class OperationCommandsTest {
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     private final FakeCluster cluster = new FakeCluster();
 
@@ -42,7 +42,7 @@ class OperationCommandsTest {
         assertThat(run.code()).as(run.err()).isZero();
         assertThat(run.out()).isEqualTo("Stopping service demo_web\n");
         assertThat(run.err()).contains("service demo_mail is already stopped");
-        assertThat(cluster.operations.asked)
+        assertThat(cluster.operations.requested)
                 .singleElement()
                 .satisfies(request ->
                         assertThat(request.getOperation()).isEqualTo(ServiceOperationMessage.SERVICE_OPERATION_STOP));
@@ -69,7 +69,7 @@ class OperationCommandsTest {
     }
 
     @Test
-    void listsSayThatAServiceIsStopped() {
+    void listsReportThatAServiceIsStopped() {
         cluster.services.add(service("web").stopped().build());
         assertThat(CommandRun.of(cluster, "services", "demo").out()).contains("0/0 (stopped)");
         var tasks = CommandRun.of(cluster, "ps", "demo");
@@ -79,7 +79,7 @@ class OperationCommandsTest {
 
     @Test
     void aDeployEndsWellWhenItsCanaryServes() throws IOException {
-        var file = Files.writeString(folder.resolve("stack.yml"), "services:\n  web:\n    image: app:2\n");
+        var file = Files.writeString(directory.resolve("stack.yml"), "services:\n  web:\n    image: app:2\n");
         cluster.states.add(status(100, StackPhase.PAUSED, canary().build()));
         var run = CommandRun.of(cluster, "deploy", "-c", file.toString(), "--canary", "10%", "demo");
         assertThat(run.code()).as(run.err()).isZero();
@@ -96,7 +96,7 @@ class OperationCommandsTest {
     }
 
     @Test
-    void listsSayThatAnUpdateIsHeld() {
+    void listsReportThatAnUpdateIsHeld() {
         cluster.services.add(canary().task(serving(1)).build());
         assertThat(CommandRun.of(cluster, "ps", "demo").err())
                 .contains("demo_web: canary, 1 of 2 tasks have the new version; continue with: stackctl promote demo");
@@ -127,7 +127,7 @@ class OperationCommandsTest {
         CommandRun.of(cluster, "service", "scale", "-d", "demo_web=3");
         assertThat(cluster.updates)
                 .singleElement()
-                .satisfies(update -> assertThat(update.getConduct().getStart()).isTrue());
+                .satisfies(update -> assertThat(update.getOptions().getStart()).isTrue());
     }
 
     @Test

@@ -29,7 +29,7 @@ class PipelineTest {
             "task: non-zero exit (137): dockerexec: unhealthy container: GET /health\n503 no database";
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     private final FakeCluster cluster = new FakeCluster();
     private Path file = Path.of("");
@@ -37,8 +37,8 @@ class PipelineTest {
 
     @BeforeEach
     void write() throws IOException {
-        file = folder.resolve("docker-compose.yml");
-        report = folder.resolve("junit.xml");
+        file = directory.resolve("docker-compose.yml");
+        report = directory.resolve("junit.xml");
         Files.writeString(file, "services:\n  api:\n    image: app:1\n  web:\n    image: app:1\n");
     }
 
@@ -66,7 +66,7 @@ class PipelineTest {
     }
 
     @Test
-    void aFailingHealthCheckIsToldWithWhatItSaid() {
+    void aFailingHealthCheckIsReportedWithItsOutput() {
         fails();
         var run = CommandRun.of(cluster, "deploy", "-c", file.toString(), "demo");
         assertThat(run.err())
@@ -110,7 +110,7 @@ class PipelineTest {
     }
 
     @Test
-    void mistakesOfTheFilesAreAnnotationsAtTheirPlaces() throws IOException {
+    void errorsOfTheFilesAreAnnotationsAtTheirPlaces() throws IOException {
         Files.writeString(file, "services:\n  web:\n    image: app:1\n    replica: 3\n");
         var run = CommandRun.inWorkflow(cluster, "validate", "-c", file.toString(), "demo");
         assertThat(run.err()).contains("::error file=" + file + ",line=4,col=5,title=");

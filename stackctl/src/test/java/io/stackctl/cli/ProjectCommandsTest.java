@@ -43,7 +43,7 @@ class ProjectCommandsTest {
     }
 
     private List<String> operated() {
-        return cluster.operations.asked.getLast().getNamesList();
+        return cluster.operations.requested.getLast().getNamesList();
     }
 
     @Test
@@ -55,7 +55,7 @@ class ProjectCommandsTest {
         assertThat(run("start -d").code()).isZero();
         assertThat(operated()).containsExactly("demo");
         assertThat(run("logs").code()).isZero();
-        assertThat(cluster.logsAsked.getLast().getStack()).isEqualTo("demo");
+        assertThat(cluster.logsRequested.getLast().getStack()).isEqualTo("demo");
         assertThat(run("rollback -d").code()).isZero();
         assertThat(cluster.rollbacks.getLast().getName()).isEqualTo("demo");
     }
@@ -82,7 +82,7 @@ class ProjectCommandsTest {
         run("stop -d web my.app demo_db");
         assertThat(operated()).containsExactly("demo_web", "demo_my-app", "demo_db");
         assertThat(run("logs db").code()).isZero();
-        assertThat(cluster.logsAsked.getLast().toString()).contains("demo_db");
+        assertThat(cluster.logsRequested.getLast().toString()).contains("demo_db");
         assertThat(run("logs db.1").code()).isZero();
         assertThat(run("ps db").out()).contains("demo_db.1");
         assertThat(run("run -d db date").out()).startsWith("demo_db-run-");
@@ -124,7 +124,7 @@ class ProjectCommandsTest {
     void aBrokenFileAffectsOnlyTheShortForms() throws IOException {
         Files.writeString(file, "name: [");
         assertThat(run("stop -d").err()).contains("cannot read the project's name");
-        assertThat(cluster.operations.asked).isEmpty();
+        assertThat(cluster.operations.requested).isEmpty();
         assertThat(run("stop -d demo_web").code()).isZero();
     }
 }

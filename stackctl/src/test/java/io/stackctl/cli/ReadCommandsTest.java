@@ -98,7 +98,7 @@ class ReadCommandsTest {
     }
 
     @Test
-    void whatTheEngineCannotDoForATaskIsToldBesideTheTable() {
+    void whatTheEngineCannotDoForATaskIsReportedBesideTheTable() {
         var before = CommandRun.of(cluster, "ps", "demo");
         assertThat(before.err()).isEmpty();
         var web = service("web-10");
@@ -193,7 +193,7 @@ class ReadCommandsTest {
     }
 
     @Test
-    void nodesShowWhoAnswersAndWhoLeads() {
+    void nodesShowWhoRespondsAndWhoLeads() {
         assertThat(CommandRun.of(cluster, "node", "ls").out().lines().map(String::stripTrailing))
                 .containsExactly(
                         "ID            HOSTNAME   STATUS    AVAILABILITY   MANAGER STATUS   ENGINE VERSION",
@@ -207,7 +207,7 @@ class ReadCommandsTest {
     }
 
     @Test
-    void infoNamesAnEngineThatDoesNotAnswer() {
+    void infoNamesAnEngineThatDoesNotRespond() {
         assertThat(CommandRun.of(cluster, "info").out())
                 .contains("Swarm: active\n NodeID: id-node-a\n", " Problem: permission denied\n");
         assertThat(CommandRun.of(cluster, "info", "-f", "{{.Swarm.LocalNodeState}}")
@@ -272,18 +272,18 @@ class ReadCommandsTest {
             })
     void aTaskIsFoundByTheNameOfItsContainer(String name) {
         assertThat(CommandRun.of(cluster, "service", "logs", name).err()).isEmpty();
-        assertThat(cluster.logsAsked.getLast().getTargetsList()).containsExactly("aaaaaaaaaaaaaaaaaaaaaaaaa");
+        assertThat(cluster.logsRequested.getLast().getTargetsList()).containsExactly("aaaaaaaaaaaaaaaaaaaaaaaaa");
     }
 
     @Test
     void theNameOfATaskMeansAllThatHadIt() {
         assertThat(CommandRun.of(cluster, "logs", "demo_web-2.1").err()).isEmpty();
-        assertThat(cluster.logsAsked.getLast().getTargetsList())
+        assertThat(cluster.logsRequested.getLast().getTargetsList())
                 .containsExactly("aaaaaaaaaaaaaaaaaaaaaaaaa", "web-2-1-100");
     }
 
     @Test
-    void aNodeWhoseLogsAreMissingIsNamedAndFailsOnlyWhenAsked() {
+    void aNodeWhoseLogsAreMissingIsNamedAndFailsOnlyWhenRequested() {
         cluster.lines.add(FakeCluster.line("aaaaaaaaaaaaaaaaaaaaaaaaa", false, "hello"));
         cluster.lines.add(
                 LogLine.newBuilder().setWarning("node node-c is not available").build());

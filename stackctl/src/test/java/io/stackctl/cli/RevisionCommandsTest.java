@@ -34,7 +34,7 @@ class RevisionCommandsTest {
     private static final String COMMIT = "0123456789abcdef0123456789abcdef01234567";
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     private final FakeCluster cluster = new FakeCluster();
 
@@ -49,7 +49,7 @@ class RevisionCommandsTest {
     }
 
     private Path file() {
-        return folder.resolve("docker-compose.yml");
+        return directory.resolve("docker-compose.yml");
     }
 
     private CommandRun diff(String... options) {
@@ -95,7 +95,7 @@ class RevisionCommandsTest {
     }
 
     @Test
-    void aDiffTellsFieldsEffectsVersionsDriftAndPlacement() {
+    void aDiffReportsFieldsEffectsVersionsDriftAndPlacement() {
         examplePlan();
         var run = diff();
         assertThat(run.err()).isEmpty();
@@ -115,7 +115,7 @@ class RevisionCommandsTest {
     }
 
     @Test
-    void theExitCodeTellsChangesOnlyWhenAsked() {
+    void theExitCodeReportsChangesOnlyWhenRequested() {
         examplePlan();
         assertThat(diff("--exit-code").code()).isEqualTo(2);
         plan();
@@ -124,7 +124,7 @@ class RevisionCommandsTest {
     }
 
     @Test
-    void otherLooksSayTheSame() {
+    void otherFormatsReportTheSame() {
         examplePlan();
         assertThat(diff("-o", "json").out())
                 .contains(
@@ -137,9 +137,9 @@ class RevisionCommandsTest {
 
     @Test
     void whatWasReviewedAndHowItShallGoReachTheManager() throws IOException {
-        Files.createDirectories(folder.resolve(".git/refs/heads"));
-        Files.writeString(folder.resolve(".git/HEAD"), "ref: refs/heads/main\n");
-        Files.writeString(folder.resolve(".git/refs/heads/main"), COMMIT + "\n");
+        Files.createDirectories(directory.resolve(".git/refs/heads"));
+        Files.writeString(directory.resolve(".git/HEAD"), "ref: refs/heads/main\n");
+        Files.writeString(directory.resolve(".git/refs/heads/main"), COMMIT + "\n");
         CommandRun.of(
                 cluster,
                 "deploy",
@@ -194,7 +194,7 @@ class RevisionCommandsTest {
     }
 
     @Test
-    void aRollbackThatWasAskedForIsASuccessWhenEverythingIsBack() {
+    void aRollbackThatWasRequestedIsASuccessWhenEverythingIsBack() {
         cluster.states.add(status(
                 101,
                 StackPhase.ROLLED_BACK,

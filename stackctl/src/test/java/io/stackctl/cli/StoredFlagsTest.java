@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Test;
 
 /** Compares the specs that {@code service create} and {@code service update} store with {@code service-flags.txt}. */
 class StoredFlagsTest {
-    private static final Path FOLDER = Path.of("src", "test", "resources");
-    private static final Path TABLE = FOLDER.resolve("service-flags.txt");
+    private static final Path DIRECTORY = Path.of("src", "test", "resources");
+    private static final Path TABLE = DIRECTORY.resolve("service-flags.txt");
 
     private final FakeCluster cluster = new FakeCluster();
     private SortedMap<String, String> before = new TreeMap<>();
@@ -42,7 +42,7 @@ class StoredFlagsTest {
     }
 
     @Test
-    void eachCommandLineStoresWhatTheTableSays() throws IOException {
+    void eachCommandLineStoresWhatTheTableSpecifies() throws IOException {
         run("create app:1");
         var plain = before;
         var found = new ArrayList<String>();
@@ -63,7 +63,8 @@ class StoredFlagsTest {
 
     /** Runs one command and returns the changed fields, one per line. */
     private List<String> run(String line) {
-        var words = ShellWords.split(line.replace("FILES", FOLDER.toString())).orElseThrow();
+        var words =
+                ShellWords.split(line.replace("FILES", DIRECTORY.toString())).orElseThrow();
         boolean creates = words.getFirst().equals("create");
         if (creates) {
             cluster.services.clear();

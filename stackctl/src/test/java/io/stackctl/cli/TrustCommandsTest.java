@@ -39,16 +39,16 @@ class TrustCommandsTest {
     }
 
     @Test
-    void nobodyIsAskedForAKeyThatIsOfNoUse() {
+    void aKeyThatIsOfNoUseIsNotRequested() {
         var run = CommandRun.reading(new FakeCluster(), "SWMKEY-1-x\n", "swarm", "unlock");
         assertThat(run.code()).isEqualTo(1);
         assertThat(run.err()).isEqualTo("Error: swarm is not locked\n");
     }
 
     @Test
-    void aNodeIsToldItsNewAddress() {
-        var told = CommandRun.of(new FakeCluster(), "swarm", "update", "--advertise-addr", "192.0.2.7");
-        assertThat(told.out()).isEqualTo("This node is now reachable at 192.0.2.7:2377.\n");
+    void aNodeLearnsItsNewAddress() {
+        var reported = CommandRun.of(new FakeCluster(), "swarm", "update", "--advertise-addr", "192.0.2.7");
+        assertThat(reported.out()).isEqualTo("This node is now reachable at 192.0.2.7:2377.\n");
         var seen = CommandRun.of(new FakeCluster(), "swarm", "update", "--manager-addr", "192.0.2.1:2377");
         assertThat(seen.out())
                 .isEqualTo("This node is now reachable at the source address of its connections, on port 2377.\n");

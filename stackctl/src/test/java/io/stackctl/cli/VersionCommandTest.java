@@ -15,7 +15,7 @@ class VersionCommandTest {
     }
 
     @Test
-    void toolAndDaemonHaveALineEach() {
+    void cliAndDaemonHaveALineEach() {
         var lines = CommandRun.of(cluster, "version").out().lines().toList();
         assertThat(lines).hasSize(3);
         assertThat(lines.get(0)).matches("VERSION +JAVA +PLATFORM +COMMIT +FORMATS +PROGRAM *");
@@ -25,7 +25,7 @@ class VersionCommandTest {
     }
 
     @Test
-    void aScriptGetsOneAnswerWithBoth() {
+    void aScriptGetsOneResponseWithBoth() {
         assertThat(CommandRun.of(cluster, "version", "--format", "{{.Version}} {{.Daemon.Version}} {{.Daemon.Formats}}")
                         .out())
                 .isEqualTo("development 0.1.0 1-2\n");
@@ -35,7 +35,7 @@ class VersionCommandTest {
     }
 
     @Test
-    void withoutADaemonTheToolTellsItsOwn() {
+    void withoutADaemonTheCliReportsItsOwn() {
         var run = CommandRun.withoutDaemon("version");
         assertThat(run.code()).isZero();
         assertThat(run.out()).hasLineCount(2).contains("development");
@@ -43,7 +43,7 @@ class VersionCommandTest {
     }
 
     @Test
-    void whoAsksForTheToolAloneWaitsForNoDaemon() {
+    void theClientVersionAloneWaitsForNoDaemon() {
         var run = CommandRun.withoutDaemon("version", "--format", "{{.Version}}");
         assertThat(run.out()).isEqualTo("development\n");
         assertThat(run.err()).isEmpty();

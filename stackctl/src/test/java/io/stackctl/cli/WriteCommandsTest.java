@@ -90,7 +90,7 @@ class WriteCommandsTest {
     }
 
     @Test
-    void contentsThatAreEmptyOrTooLargeAreRefusedInDockersWords() {
+    void contentsThatAreEmptyOrTooLargeAreRefusedWithDockersMessage() {
         assertThat(CommandRun.reading(cluster, "", "secret", "create", "s", "-").err())
                 .isEqualTo("secret data must be larger than 0 and less than 512000 bytes\n");
         assertThat(CommandRun.reading(cluster, "x".repeat(512_000), "secret", "create", "s", "-")
@@ -150,7 +150,7 @@ class WriteCommandsTest {
     }
 
     @Test
-    void aSwarmIsMadeAndLeft() {
+    void aSwarmIsCreatedAndLeft() {
         assertThat(CommandRun.of(cluster, "swarm", "init").out()).isEqualTo("""
                         Swarm initialized: current node (id-node-a) is now a manager.
 
@@ -168,7 +168,7 @@ class WriteCommandsTest {
     }
 
     @Test
-    void aMachineJoinsWithAToken() {
+    void aHostJoinsWithAToken() {
         var joined = CommandRun.of(cluster, "swarm", "join", "--token", "SWMTKN-1-digest-secret", "192.0.2.1:2377");
         assertThat(joined.out()).isEqualTo("This node joined a swarm as a worker.\n");
         var refused = CommandRun.of(cluster, "swarm", "join", "--token", "x", "192.0.2.1:2377");
@@ -177,7 +177,7 @@ class WriteCommandsTest {
     }
 
     @Test
-    void anUpdateOfAServiceThatFailsNamesTheWayBack() {
+    void anUpdateOfAServiceThatFailsNamesTheRollback() {
         CommandRun.of(cluster, "service", "create", "-q", "-d", "--name", "web", "app:1");
         var paused = new Progress.Paused(Progress.Direction.FORWARD, "task ended early", Samples.START);
         cluster.states.add(new StackStatus(
@@ -215,7 +215,7 @@ class WriteCommandsTest {
     }
 
     @Test
-    void aSecretDriverIsRefusedWithTheWayAround() {
+    void aSecretDriverIsRefusedWithTheWorkaround() {
         var run = CommandRun.of(cluster, "secret", "create", "--driver", "vault", "db", "-");
         assertThat(run.code()).isEqualTo(1);
         assertThat(run.err()).contains("secret driver vault is not available");

@@ -31,7 +31,7 @@ class DirectionTest {
     }
 
     @Test
-    void theToolNeedsNoRaftAndNoEngine() {
+    void theCliNeedsNoRaftAndNoEngine() {
         forbid(Modules.CLI, all(Modules.CLUSTER_NODE, new String[] {
             "com.alipay.sofa..", "com.github.dockerjava..", "org.rocksdb.."
         }));
@@ -85,7 +85,7 @@ class DirectionTest {
     }
 
     @Test
-    void packagesFormNoCircle() {
+    void packagesFormNoCycle() {
         slices().matching("io.stackctl.(**)").should().beFreeOfCycles().check(Modules.CLASSES);
     }
 

@@ -12,7 +12,7 @@ class NamingTest {
     private static final String GENERATED = "io.stackctl.wire.proto..";
 
     @Test
-    void noClassNameEndsInAWordThatSaysNothing() {
+    void noClassNameHasAMeaninglessSuffix() {
         noClasses()
                 .that()
                 .resideOutsideOfPackage(GENERATED)

@@ -19,9 +19,9 @@ final class PublicMembers {
     /** {@code classes} are directories of compiled classes that are also on the class path. */
     static SortedSet<String> of(Path... classes) throws IOException {
         var members = new PublicMembers();
-        for (var folder : classes) {
-            try (var files = Files.walk(folder)) {
-                files.map(file -> folder.relativize(file).toString())
+        for (var directory : classes) {
+            try (var files = Files.walk(directory)) {
+                files.map(file -> directory.relativize(file).toString())
                         .filter(file -> file.endsWith(".class") && !file.contains("-info"))
                         .map(file -> file.substring(0, file.length() - ".class".length())
                                 .replace('/', '.'))

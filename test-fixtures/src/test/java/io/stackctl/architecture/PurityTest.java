@@ -72,7 +72,7 @@ class PurityTest {
     }
 
     @Test
-    void theReconcilerAsksNeitherClockNorChance() {
+    void theReconcilerUsesNeitherClockNorRandomness() {
         noClasses()
                 .that()
                 .resideInAnyPackage(Modules.RECONCILER)

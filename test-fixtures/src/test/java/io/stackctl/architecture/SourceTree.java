@@ -17,21 +17,21 @@ final class SourceTree {
             return all.filter(Files::isRegularFile)
                     .filter(file -> file.toString().endsWith("." + extension))
                     .filter(file -> Stream.of("target", ".git", "node_modules")
-                            .noneMatch(
-                                    folder -> ROOT.relativize(file).toString().contains(folder + "/")))
+                            .noneMatch(directory ->
+                                    ROOT.relativize(file).toString().contains(directory + "/")))
                     .sorted()
                     .toList();
         }
     }
 
     private static Path root() {
-        var folder = Path.of("").toAbsolutePath();
-        while (!Files.exists(folder.resolve("schemas/wire/pom.xml"))) {
-            folder = folder.getParent();
-            if (folder == null) {
+        var directory = Path.of("").toAbsolutePath();
+        while (!Files.exists(directory.resolve("schemas/wire/pom.xml"))) {
+            directory = directory.getParent();
+            if (directory == null) {
                 throw new IllegalStateException("run this inside the source tree");
             }
         }
-        return folder;
+        return directory;
     }
 }

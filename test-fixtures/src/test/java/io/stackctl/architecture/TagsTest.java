@@ -14,7 +14,7 @@ class TagsTest {
     private static final Pattern TAG = Pattern.compile("@Tag\\(\"(\\w+)\"\\)");
 
     @Test
-    void everyTaggedTestIsWhereItsStepLooksForIt() throws IOException {
+    void everyTaggedTestIsWhereItsStepSearchesForIt() throws IOException {
         var misplaced = new ArrayList<String>();
         for (var file : SourceTree.files("java")) {
             var path = SourceTree.ROOT.relativize(file);

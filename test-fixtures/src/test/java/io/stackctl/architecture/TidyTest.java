@@ -26,13 +26,13 @@ class TidyTest {
     private static final Pattern METHOD = Pattern.compile("void (\\w+_\\w*)\\(");
 
     @Test
-    void everyPackageSaysWhatItIsFor() throws IOException {
+    void everyPackageStatesWhatItIsFor() throws IOException {
         var missing = new TreeSet<String>();
         for (var file : files("java")) {
-            var folder = Objects.requireNonNull(file.getParent());
+            var directory = Objects.requireNonNull(file.getParent());
             boolean main = file.toString().contains("/src/main/java/io/");
-            if (main && !Files.exists(folder.resolve("package-info.java"))) {
-                missing.add(ROOT.relativize(folder).toString());
+            if (main && !Files.exists(directory.resolve("package-info.java"))) {
+                missing.add(ROOT.relativize(directory).toString());
             }
         }
         assertThat(missing).as("packages without a package-info.java").isEmpty();

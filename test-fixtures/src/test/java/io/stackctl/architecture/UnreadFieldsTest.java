@@ -63,7 +63,7 @@ class UnreadFieldsTest {
     }
 
     @Test
-    void eachFieldOfARequestIsReadBySomebody() {
+    void eachFieldOfARequestIsReadSomewhere() {
         var unread = new TreeSet<String>();
         for (JavaClass type : Modules.CLASSES) {
             if (type.getSimpleName().endsWith("Request")

@@ -60,12 +60,12 @@ final class ApiMeasurements {
     private void measure(List<String> parts) throws Exception {
         try (var engine = TestEngine.start(EngineOptions.plain());
                 var _ = new SwarmBaseline(engine);
-                var machine = Installation.founded(root, engine.host())) {
+                var host = Installation.founded(root, engine.host())) {
             sockets.put(PEER, engine.socket());
-            sockets.put("stackctl", machine.dockerSocket());
+            sockets.put("stackctl", host.dockerSocket());
             if (parts.contains("list")) {
-                list(machine, 1);
-                list(machine, SERVICES);
+                list(host, 1);
+                list(host, SERVICES);
             }
             if (parts.contains("events")) {
                 events(engine);
@@ -82,7 +82,7 @@ final class ApiMeasurements {
     }
 
     /** Uses tasks that no node can run, because a thousand containers would measure the engine. */
-    private void list(Installation machine, int services) throws IOException {
+    private void list(Installation host, int services) throws IOException {
         var file = new StringBuilder("""
                 version: "3.8"
                 networks: {default: {ipam: {config: [{subnet: 10.91.0.0/16}]}}}
@@ -94,7 +94,7 @@ final class ApiMeasurements {
         }
         Files.writeString(root.resolve("many.yml"), file);
         var options = List.of("deploy", "--detach", "--resolve-image", "never", "-c", root + "/many.yml", "many");
-        require(machine.ask(options.toArray(String[]::new)));
+        require(host.query(options.toArray(String[]::new)));
         var _ = peer().good(Stream.concat(Stream.of("stack"), options.stream()).toArray(String[]::new));
         for (int round = -WARMING_UP; round < LISTS; round++) {
             for (var whose : sockets.keySet()) {
@@ -111,7 +111,7 @@ final class ApiMeasurements {
                 }
             }
         }
-        require(machine.ask("rm", "many"));
+        require(host.query("rm", "many"));
         remove(peer(), "many");
     }
 
@@ -164,7 +164,7 @@ final class ApiMeasurements {
                     .good("stack", "deploy", "--detach=true", "--resolve-image", "never", "-c", "ten.yml", "ten");
             var took = starts.await(begin);
             for (var follower : followers) {
-                Await.until("every client received the event", LIMIT, () -> follower.heard("ten_web"));
+                Await.until("every client received the event", LIMIT, () -> follower.received("ten_web"));
             }
             return took;
         } finally {

@@ -21,7 +21,7 @@ final class ClusterMeasurements {
     private static final int TASKS = 100;
 
     /** Runs all tasks on the labeled nodes. */
-    private static final String LABELLED = """
+    private static final String LABELED = """
             services:
               web:
                 image: %s
@@ -106,7 +106,7 @@ final class ClusterMeasurements {
             var from = cluster.member(5);
             var to = cluster.member(4);
             label(from, "pool=a");
-            cluster.deployed(leader, "demo", LABELLED);
+            cluster.deployed(leader, "demo", LABELED);
             label(to, "pool=a");
             // Uses events, because polling for containers would slow down the engine being measured.
             try (var starts = new ContainerStarts(to.host().engine().address(), 5)) {

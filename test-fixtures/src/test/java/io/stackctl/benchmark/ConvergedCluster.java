@@ -32,7 +32,7 @@ import java.util.TreeMap;
 /** Builds a converged cluster through real deploys and ticks, with agents that report instantly. */
 final class ConvergedCluster {
     /** The number of ticks after which convergence is considered to have failed. */
-    private static final int PATIENCE = 10_000;
+    private static final int TIMEOUT = 10_000;
 
     private ClusterState state;
     private final Memo memo = new Memo();
@@ -106,7 +106,7 @@ final class ConvergedCluster {
 
     private ClusterState atRest() {
         var now = state.at();
-        for (int i = 0; i < PATIENCE; i++) {
+        for (int i = 0; i < TIMEOUT; i++) {
             var tick = Reconciler.tick(state, observed(state, now), ids, memo);
             if (tick.changes().isEmpty()) {
                 if (tick.wakeAt().isEmpty() || tick.wakeAt().get().isAfter(now.plus(Duration.ofMinutes(30)))) {
@@ -129,7 +129,7 @@ final class ConvergedCluster {
                     && task.alive()
                     && task.node().isPresent()) {
                 task.hearing(Status.of(Phase.RUNNING, now, "started"))
-                        .ifPresent(heard -> reports.add(new Change.PutTask(heard)));
+                        .ifPresent(received -> reports.add(new Change.PutTask(received)));
             }
         }
         return reports;

@@ -48,8 +48,8 @@ final class CpuProfile {
     private Ticks read() {
         try {
             // The fields are a label, user, nice, system, idle, iowait, irq and softirq.
-            var machine = Files.readAllLines(Path.of("/proc/stat")).getFirst().split(" +", -1);
-            long idle = sum(machine, 4, 2);
+            var host = Files.readAllLines(Path.of("/proc/stat")).getFirst().split(" +", -1);
+            long idle = sum(host, 4, 2);
             long own = 0;
             long compilers = 0;
             for (long pid : daemons) {
@@ -57,7 +57,7 @@ final class CpuProfile {
                 own += ticks(Files.readString(process.resolve("stat")), 4);
                 compilers += compilers(process);
             }
-            return new Ticks(sum(machine, 1, 7) - idle, idle, own, compilers);
+            return new Ticks(sum(host, 1, 7) - idle, idle, own, compilers);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -84,19 +84,21 @@ final class DashboardMeasurements {
                             "src/test/browser/run", "dashboard-speed.mjs", server.address(), String.valueOf(TASKS))
                     .redirectError(ProcessBuilder.Redirect.INHERIT)
                     .start();
-            double asked = 0;
+            double requested = 0;
             try (var lines = script.inputReader()) {
                 for (var line = lines.readLine(); line != null; line = lines.readLine()) {
                     var words = line.split(" ", -1);
                     switch (words[0]) {
                         case "picture" -> figures.add("1,000 tasks: first picture", "ms", Double.parseDouble(words[1]));
                         case "change" -> {
-                            asked = System.currentTimeMillis();
+                            requested = System.currentTimeMillis();
                             change();
                         }
                         case "seen" ->
                             figures.add(
-                                    "1,000 tasks: a change, to the page", "ms", Double.parseDouble(words[1]) - asked);
+                                    "1,000 tasks: a change, to the page",
+                                    "ms",
+                                    Double.parseDouble(words[1]) - requested);
                         case "warm" -> {}
                         default -> throw new IllegalStateException(line);
                     }

@@ -86,13 +86,13 @@ final class DeployMeasurements {
     }
 
     private void ours(TestEngine engine, boolean counted) throws Exception {
-        try (var machine = Installation.founded(root, engine.host())) {
-            machine.write("stack.yml", STACK);
+        try (var host = Installation.founded(root, engine.host())) {
+            host.write("stack.yml", STACK);
             try (var starts = new ContainerStarts(engine.host(), REPLICAS)) {
-                var profile = new CpuProfile(List.of(machine.pid()));
+                var profile = new CpuProfile(List.of(host.pid()));
                 long begin = System.nanoTime();
-                var deploy = machine.start("deploy", "--detach", "-c", "stack.yml", "demo");
-                require(machine.end(deploy));
+                var deploy = host.start("deploy", "--detach", "-c", "stack.yml", "demo");
+                require(host.end(deploy));
                 count(counted, "50 replicas: stackctl deploy to the last start", starts.await(begin));
                 if (counted) {
                     profile.into(figures, "50 replicas: stackctl deploy");
@@ -100,7 +100,7 @@ final class DeployMeasurements {
                 count(counted, "50 replicas: stackctl, first create to the last start", starts.sinceFirstCreate());
             }
             long begin = System.nanoTime();
-            machine.run("rm", "demo");
+            host.run("rm", "demo");
             count(counted, "50 replicas: stackctl rm", Duration.ofNanos(System.nanoTime() - begin));
         }
     }
@@ -135,64 +135,64 @@ final class DeployMeasurements {
 
     private void memory(TestEngine engine) throws Exception {
         var options = Map.of("STACKD_JAVA_OPTIONS", "-XX:NativeMemoryTracking=summary");
-        try (var machine = Installation.founded(root, engine.host(), options)) {
+        try (var host = Installation.founded(root, engine.host(), options)) {
             TimeUnit.SECONDS.sleep(10);
-            new DaemonMemory(machine.pid()).into(figures, "daemon idle");
-            machine.write("stack.yml", STACK);
-            require(machine.run("deploy", "-c", "stack.yml", "demo"));
-            new DaemonMemory(machine.pid()).into(figures, "daemon just after 50 tasks started");
+            new DaemonMemory(host.pid()).into(figures, "daemon idle");
+            host.write("stack.yml", STACK);
+            require(host.run("deploy", "-c", "stack.yml", "demo"));
+            new DaemonMemory(host.pid()).into(figures, "daemon just after 50 tasks started");
             TimeUnit.SECONDS.sleep(20);
-            new DaemonMemory(machine.pid()).into(figures, "daemon with 50 tasks");
-            machine.run("rm", "demo");
+            new DaemonMemory(host.pid()).into(figures, "daemon with 50 tasks");
+            host.run("rm", "demo");
         }
     }
 
     private void commands(TestEngine engine) throws Exception {
-        try (var machine = Installation.founded(root, engine.host())) {
-            machine.write("stack.yml", PUBLISHED);
-            require(machine.run("deploy", "-c", "stack.yml", "demo"));
+        try (var host = Installation.founded(root, engine.host())) {
+            host.write("stack.yml", PUBLISHED);
+            require(host.run("deploy", "-c", "stack.yml", "demo"));
             for (int round = 0; round < 11; round++) {
                 boolean counted = round > 0;
-                timed(machine, counted, "wall: stackctl --version", "--version");
-                timed(machine, counted, "wall: stackctl config", "config", "-c", "stack.yml");
-                timed(machine, counted, "wall: stackctl ps", "ps", "demo");
-                timed(machine, counted, "wall: stackctl diff, unchanged", "diff", "-c", "stack.yml", "demo");
-                timed(machine, counted, "wall: stackctl deploy, unchanged", "deploy", "-c", "stack.yml", "demo");
+                timed(host, counted, "wall: stackctl --version", "--version");
+                timed(host, counted, "wall: stackctl config", "config", "-c", "stack.yml");
+                timed(host, counted, "wall: stackctl ps", "ps", "demo");
+                timed(host, counted, "wall: stackctl diff, unchanged", "diff", "-c", "stack.yml", "demo");
+                timed(host, counted, "wall: stackctl deploy, unchanged", "deploy", "-c", "stack.yml", "demo");
             }
-            machine.run("rm", "demo");
+            host.run("rm", "demo");
         }
     }
 
-    private void timed(Installation machine, boolean counted, String name, String... command) {
+    private void timed(Installation host, boolean counted, String name, String... command) {
         long begin = System.nanoTime();
-        require(machine.run(command));
+        require(host.run(command));
         count(counted, name, Duration.ofNanos(System.nanoTime() - begin));
     }
 
     private void restart(TestEngine engine) throws Exception {
-        try (var machine = Installation.founded(root, engine.host())) {
-            machine.write("stack.yml", PUBLISHED);
-            require(machine.run("deploy", "-c", "stack.yml", "demo"));
+        try (var host = Installation.founded(root, engine.host())) {
+            host.write("stack.yml", PUBLISHED);
+            require(host.run("deploy", "-c", "stack.yml", "demo"));
             for (int round = 0; round < 11; round++) {
-                machine.killDaemon();
+                host.killDaemon();
                 long begin = System.nanoTime();
-                machine.restartDaemon();
-                Await.until("the port responds", LIMIT, DeployMeasurements::answers);
+                host.restartDaemon();
+                Await.until("the port responds", LIMIT, DeployMeasurements::responds);
                 count(
                         round > 0,
                         "kill -9: start of the daemon to a served port",
                         Duration.ofNanos(System.nanoTime() - begin));
-                machine.awaitDaemon();
+                host.awaitDaemon();
                 count(
                         round > 0,
                         "kill -9: start of the daemon to an answered `info`",
                         Duration.ofNanos(System.nanoTime() - begin));
             }
-            machine.run("rm", "demo");
+            host.run("rm", "demo");
         }
     }
 
-    private static boolean answers() {
+    private static boolean responds() {
         try (var socket = new Socket()) {
             socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), PORT), 200);
             socket.setSoTimeout(1000);

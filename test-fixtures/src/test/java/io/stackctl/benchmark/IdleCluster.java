@@ -40,20 +40,20 @@ final class IdleCluster implements AutoCloseable {
             "-Dio.netty.allocator.numDirectArenas=1");
     private static final List<String> OF_MANY_DAEMONS = List.of("-XX:+UseSerialGC", "-Xmx4g", "-Xss256k");
 
-    private final Path folder;
+    private final Path directory;
     private final String address = freeAddress();
     private final List<IdleDaemons> managers = new ArrayList<>();
     private final IdleDaemons workers;
 
-    private IdleCluster(Path folder, int workers) {
-        this.folder = folder;
-        this.workers = IdleDaemons.start(folder.resolve("workers"), workers, OF_MANY_DAEMONS);
+    private IdleCluster(Path directory, int workers) {
+        this.directory = directory;
+        this.workers = IdleDaemons.start(directory.resolve("workers"), workers, OF_MANY_DAEMONS);
     }
 
     static IdleCluster found(int managers, int workers) throws IOException {
         var cluster = new IdleCluster(Files.createTempDirectory("idle-cluster"), workers);
         for (int number = 0; number < managers; number++) {
-            cluster.managers.add(IdleDaemons.start(cluster.folder.resolve("manager" + number), 1, OF_A_DAEMON));
+            cluster.managers.add(IdleDaemons.start(cluster.directory.resolve("manager" + number), 1, OF_A_DAEMON));
         }
         var sockets = cluster.sockets();
         sockets.forEach(socket -> Await.until(socket + " responds", LIMIT, () -> listens(socket)));
@@ -67,7 +67,7 @@ final class IdleCluster implements AutoCloseable {
 
     /** Starts and joins another manager, and waits until it serves requests. */
     void addManager() {
-        var added = IdleDaemons.start(folder.resolve("manager" + managers.size()), 1, OF_A_DAEMON);
+        var added = IdleDaemons.start(directory.resolve("manager" + managers.size()), 1, OF_A_DAEMON);
         managers.add(added);
         var socket = added.sockets().getFirst();
         Await.until(socket + " responds", LIMIT, () -> listens(socket));
@@ -167,7 +167,7 @@ final class IdleCluster implements AutoCloseable {
     }
 
     private void delete() {
-        try (var files = Files.walk(folder)) {
+        try (var files = Files.walk(directory)) {
             for (var file : files.sorted(Comparator.reverseOrder()).toList()) {
                 Files.delete(file);
             }

@@ -33,7 +33,7 @@ final class IdleDaemons implements AutoCloseable {
     }
 
     /** {@code options} are JVM options. */
-    static IdleDaemons start(Path folder, int count, List<String> options) {
+    static IdleDaemons start(Path directory, int count, List<String> options) {
         var command =
                 new ArrayList<>(List.of(ProcessHandle.current().info().command().orElse("java")));
         command.addAll(options);
@@ -43,18 +43,18 @@ final class IdleDaemons implements AutoCloseable {
                 "-cp",
                 System.getProperty("java.class.path"),
                 IdleDaemons.class.getName(),
-                folder.toString(),
+                directory.toString(),
                 String.valueOf(count)));
-        var log = folder.resolve("stackd.log");
+        var log = directory.resolve("stackd.log");
         try {
-            Files.createDirectories(folder);
+            Files.createDirectories(directory);
             var process = new ProcessBuilder(command)
                     .redirectErrorStream(true)
                     .redirectOutput(log.toFile())
                     .start();
             Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
             var sockets = IntStream.range(0, count)
-                    .mapToObj(number -> socket(folder, number))
+                    .mapToObj(number -> socket(directory, number))
                     .toList();
             return new IdleDaemons(sockets, log, process);
         } catch (IOException e) {
@@ -85,25 +85,25 @@ final class IdleDaemons implements AutoCloseable {
         Await.until("the daemons have exited", LIMIT, () -> !process.isAlive());
     }
 
-    private static Path socket(Path folder, int number) {
-        return folder.resolve("run" + number).resolve("stackctl.sock");
+    private static Path socket(Path directory, int number) {
+        return directory.resolve("run" + number).resolve("stackctl.sock");
     }
 
     /** Arguments: the directory and the number of daemons. */
     public static void main(String[] arguments) throws StoreException, InterruptedException {
-        var folder = Path.of(arguments[0]);
+        var directory = Path.of(arguments[0]);
         FatalExit fatal = (cause, fault) -> {
             System.err.println(cause);
             fault.printStackTrace();
             Runtime.getRuntime().halt(1);
         };
         for (int number = 0; number < Integer.parseInt(arguments[1]); number++) {
-            var run = folder.resolve("run" + number);
+            var run = directory.resolve("run" + number);
             var config = new NodeConfig(
-                    folder.resolve("data" + number),
+                    directory.resolve("data" + number),
                     run,
-                    socket(folder, number),
-                    "unix://" + folder.resolve("engine.sock"),
+                    socket(directory, number),
+                    "unix://" + directory.resolve("engine.sock"),
                     Optional.empty());
             var daemon = NodeDaemon.start(config, _ -> new IdleRuntime(), fatal);
             Runtime.getRuntime().addShutdownHook(new Thread(daemon::close));

@@ -85,7 +85,7 @@ final class ImageMeasurements {
         }
         assertThat(output).content().contains(expected);
         figures.add(label + ": push", Duration.ofNanos(System.nanoTime() - begin));
-        var deployed = node.ask("deploy", "-c", file.toString(), "shop");
+        var deployed = node.query("deploy", "-c", file.toString(), "shop");
         assertThat(deployed.code()).as(deployed.all()).isZero();
         figures.add(label + ": push and deploy", Duration.ofNanos(System.nanoTime() - begin));
         figures.add(label + ": peak RSS of the client", "MiB", memory);

@@ -57,14 +57,14 @@ final class NetworkPathMeasurements {
 
     private final LabCluster cluster;
     private final Figures figures;
-    private final Path folder;
+    private final Path directory;
 
     private record Answers(double perSecond, double median, double slow) {}
 
     NetworkPathMeasurements(LabCluster cluster, Figures figures) throws IOException {
         this.cluster = cluster;
         this.figures = figures;
-        this.folder = Files.createTempDirectory("ways");
+        this.directory = Files.createTempDirectory("ways");
     }
 
     void measure() throws IOException {
@@ -84,7 +84,7 @@ final class NetworkPathMeasurements {
                         "exec 3>/dev/null; exec %s -proto tcp -host-ip 0.0.0.0 -host-port 8082 -container-ip %s -container-port 80"
                                 .formatted(Commands.path("docker-proxy", "docker.io"), address)),
                 Map.of(),
-                folder.resolve("proxy"));
+                directory.resolve("proxy"));
         var inside = container(client, "demo_client").getId();
         long process = Objects.requireNonNull(client.engine()
                 .client()
@@ -94,17 +94,17 @@ final class NetworkPathMeasurements {
                 .getPidLong());
         Client container = line -> in(client, process, line);
         Client outside = line -> String.join("\n", cluster.lab().fabric().outside(line));
-        var ways = new LinkedHashMap<String, Way>();
-        ways.put(DIRECT, new Way(container, address + ":80"));
-        ways.put("by service address", new Way(container, serviceAddress(client, inside) + ":80"));
-        ways.put(
+        var paths = new LinkedHashMap<String, Way>();
+        paths.put(DIRECT, new Way(container, address + ":80"));
+        paths.put("by service address", new Way(container, serviceAddress(client, inside) + ":80"));
+        paths.put(
                 "by the port of a third machine",
                 new Way(outside, cluster.member(3).host().address() + ":8080"));
-        ways.put("by the engine's own port", new Way(outside, server.address() + ":8081"));
-        ways.put("by the engine's own proxy", new Way(outside, server.address() + ":8082"));
+        paths.put("by the engine's own port", new Way(outside, server.address() + ":8081"));
+        paths.put("by the engine's own proxy", new Way(outside, server.address() + ":8082"));
         for (int round = 0; round <= ROUNDS; round++) {
-            compare(ways, this::kept, "kept connections", round > 0);
-            compare(ways, this::fresh, "new connections", round > 0);
+            compare(paths, this::kept, "kept connections", round > 0);
+            compare(paths, this::fresh, "new connections", round > 0);
         }
         proxy.kill();
     }
@@ -117,31 +117,31 @@ final class NetworkPathMeasurements {
     private record Way(Client client, String address) {}
 
     private interface Load {
-        Answers by(Way way) throws IOException;
+        Answers by(Way path) throws IOException;
     }
 
-    private void compare(SequencedMap<String, Way> ways, Load load, String kind, boolean counted) throws IOException {
+    private void compare(SequencedMap<String, Way> paths, Load load, String kind, boolean counted) throws IOException {
         double direct = 0;
-        for (var way : ways.entrySet()) {
-            var answers = load.by(way.getValue());
-            direct = way.getKey().equals(DIRECT) ? answers.perSecond : direct;
+        for (var path : paths.entrySet()) {
+            var responses = load.by(path.getValue());
+            direct = path.getKey().equals(DIRECT) ? responses.perSecond : direct;
             if (counted) {
-                var name = kind + ", " + way.getKey();
-                figures.add(name, "1/s", answers.perSecond);
-                figures.add(name + ": of direct", "%", 100 * answers.perSecond / direct);
-                figures.add(name + ": p50", "us", answers.median);
-                figures.add(name + ": p99", "us", answers.slow);
+                var name = kind + ", " + path.getKey();
+                figures.add(name, "1/s", responses.perSecond);
+                figures.add(name + ": of direct", "%", 100 * responses.perSecond / direct);
+                figures.add(name + ": p50", "us", responses.median);
+                figures.add(name + ": p99", "us", responses.slow);
             }
         }
     }
 
-    private Answers kept(Way way) throws IOException {
+    private Answers kept(Way path) throws IOException {
         var wrk = Commands.path("wrk", "wrk");
-        var said =
-                way.client.run("%s -t1 -c%d -d%d --latency http://%s/".formatted(wrk, CLIENTS, SECONDS, way.address));
-        var found = KEPT.matcher(said);
-        if (!found.find() || said.contains("Socket errors") || said.contains("Non-2xx")) {
-            throw new IllegalStateException(way.address + " did not respond to every request:\n" + said);
+        var output =
+                path.client.run("%s -t1 -c%d -d%d --latency http://%s/".formatted(wrk, CLIENTS, SECONDS, path.address));
+        var found = KEPT.matcher(output);
+        if (!found.find() || output.contains("Socket errors") || output.contains("Non-2xx")) {
+            throw new IllegalStateException(path.address + " did not respond to every request:\n" + output);
         }
         return new Answers(Double.parseDouble(found.group(3)), micros(found.group(1)), micros(found.group(2)));
     }
@@ -153,14 +153,14 @@ final class NetworkPathMeasurements {
     }
 
     /** Uses ab, because wrk excludes the connection time. */
-    private Answers fresh(Way way) throws IOException {
+    private Answers fresh(Way path) throws IOException {
         var ab = Commands.path("ab", "apache2-utils");
-        var times = folder.resolve("times");
-        var said = way.client.run("%1$s -q -t %2$d -n 1000000 -c %3$d -e %4$s http://%5$s/ && cat %4$s"
-                .formatted(ab, SECONDS, CLIENTS, times, way.address));
-        var found = NEW.matcher(said);
+        var times = directory.resolve("times");
+        var output = path.client.run("%1$s -q -t %2$d -n 1000000 -c %3$d -e %4$s http://%5$s/ && cat %4$s"
+                .formatted(ab, SECONDS, CLIENTS, times, path.address));
+        var found = NEW.matcher(output);
         if (!found.find() || !found.group(1).equals("0")) {
-            throw new IllegalStateException(way.address + " did not respond to every request:\n" + said);
+            throw new IllegalStateException(path.address + " did not respond to every request:\n" + output);
         }
         return new Answers(
                 Double.parseDouble(found.group(2)),
@@ -170,7 +170,7 @@ final class NetworkPathMeasurements {
 
     /** Runs a shell command of this host in a container's network namespace and returns its output. */
     private String in(Host host, long container, String line) throws IOException {
-        var output = Files.createTempFile(folder, "said", "");
+        var output = Files.createTempFile(directory, "said", "");
         var process = host.start(
                 List.of(
                         Commands.path("nsenter", "util-linux"),

@@ -111,15 +111,15 @@ final class NodeTableMeasurements {
      * Does everything that a node does before it acknowledges a revision. Like the agent, it runs both steps
      * concurrently.
      */
-    private static void follow(NodeNetwork network, LocalState disk, NodePicture picture) throws Exception {
+    private static void follow(NodeNetwork network, LocalState disk, NodePicture nodeState) throws Exception {
         long used = processorTime();
         long begin = System.nanoTime();
         var kept = new FutureTask<>(() -> {
-            disk.write(picture, Map.of());
-            return picture;
+            disk.write(nodeState, Map.of());
+            return nodeState;
         });
         Thread.startVirtualThread(kept);
-        network.follow(picture);
+        network.apply(nodeState);
         var _ = kept.get();
         System.out.println(System.nanoTime() - begin);
         System.out.println(processorTime() - used);
@@ -130,31 +130,31 @@ final class NodeTableMeasurements {
         int networks = Integer.parseInt(arguments[0]);
         var cluster = new LargeCluster(NODES, networks, SERVICES / networks, TASKS, PUBLISHING);
         var self = LargeCluster.nodeId(0);
-        var folder = Files.createTempDirectory("node-tables");
-        var disk = new LocalState(folder.resolve("assignment"));
+        var directory = Files.createTempDirectory("node-tables");
+        var disk = new LocalState(directory.resolve("assignment"));
         var loops = EventLoops.start(2);
-        var pictures = Pictures.of(cluster.state());
-        makeBridges(pictures, networks);
+        var nodeStates = Pictures.of(cluster.state());
+        makeBridges(nodeStates, networks);
         try (var retries = Executors.newSingleThreadScheduledExecutor();
                 var network = new NodeNetwork(
                         new Tunnels(self, ""),
                         new Firewall(self),
-                        new ClientPathFile(folder.resolve("clients")),
+                        new ClientPathFile(directory.resolve("clients")),
                         new DnsServer(loops, DnsSettings.standard(Path.of("/etc/resolv.conf"))),
                         new IngressProxy(loops, IngressSettings.standard()),
                         _ -> Optional.empty(),
                         retries)) {
-            var picture = pictures.picture(self);
-            follow(network, disk, picture);
+            var nodeState = nodeStates.picture(self);
+            follow(network, disk, nodeState);
             for (int i = 0; i < CHANGES; i++) {
                 int service = i * SERVICES / CHANGES;
                 List<Change> changes = List.of(
                         new Change.PutTask(cluster.task(service, 3, 1, IN)),
                         new Change.RemoveTask(cluster.task(service, 3, 0, IN).key()));
-                var state = pictures.state();
-                pictures = pictures.next(
+                var state = nodeStates.state();
+                nodeStates = nodeStates.next(
                         state.with(changes).restoredAs(state.revision().next(), Instant.EPOCH), changes);
-                var next = pictures.picture(self);
+                var next = nodeStates.picture(self);
                 follow(network, disk, next);
             }
             var _ = retries.shutdownNow();
@@ -163,13 +163,18 @@ final class NodeTableMeasurements {
     }
 
     /** Creates the bridges as the engine would. */
-    private static void makeBridges(Pictures pictures, int networks) throws IOException {
+    private static void makeBridges(Pictures nodeStates, int networks) throws IOException {
         var lines = new ArrayList<String>();
         for (int i = 0; i < networks; i++) {
             var id = LargeCluster.networkId(i);
             var bridge = Bridge.name(id);
-            var gateway =
-                    pictures.state().networks().get(id).orElseThrow().gateways().get(LargeCluster.nodeId(0));
+            var gateway = nodeStates
+                    .state()
+                    .networks()
+                    .get(id)
+                    .orElseThrow()
+                    .gateways()
+                    .get(LargeCluster.nodeId(0));
             lines.add("link add " + bridge + " mtu 1450 type bridge");
             lines.add("address add " + gateway + "/16 dev " + bridge);
             lines.add("link set " + bridge + " up");

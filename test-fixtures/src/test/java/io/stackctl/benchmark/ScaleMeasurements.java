@@ -97,7 +97,7 @@ final class ScaleMeasurements {
     }
 
     private void run() throws Exception {
-        ask(
+        query(
                 "swarm",
                 "init",
                 "--listen-addr",
@@ -107,7 +107,7 @@ final class ScaleMeasurements {
                 "--availability",
                 "drain");
         for (var other : managers.subList(1, managers.size())) {
-            ask(
+            query(
                     other,
                     "swarm",
                     "join",
@@ -123,13 +123,13 @@ final class ScaleMeasurements {
             Await.until(
                     "the node is a manager",
                     LIMIT,
-                    () -> other.ask("node", "ls").code() == 0);
+                    () -> other.query("node", "ls").code() == 0);
         }
         phase("Joining all nodes", () -> fleet.join(nodes, token("worker"), leader.address()));
         var placing = phase("Deploying and starting all tasks", this::place);
         table.add("Tasks started per second", column, "", nodes * TASKS_PER_NODE / (placing.toNanos() / 1e9));
         // Without --detach, an unchanged deploy waits until the release has settled. This one began last.
-        ask(
+        query(
                 "deploy",
                 "--resolve-image",
                 "never",
@@ -150,7 +150,7 @@ final class ScaleMeasurements {
             Await.until(
                     "the manager serves reads",
                     LIMIT,
-                    () -> killed.listens() && killed.ask("ls").output().contains("rolling"));
+                    () -> killed.listens() && killed.query("ls").output().contains("rolling"));
         });
         phase(
                 "Loss of 10% of the nodes, until their tasks run elsewhere",
@@ -202,7 +202,7 @@ final class ScaleMeasurements {
             awaitRunning(name + ":1", 3);
             table.add("Deploy of 3 replicas, until running", column, since(begin));
             begin = System.nanoTime();
-            ask("ps", name);
+            query("ps", name);
             table.add("`ps` of that stack", column, since(begin));
         }
     }
@@ -212,8 +212,8 @@ final class ScaleMeasurements {
         long before = snapshots();
         var content = "x".repeat(1_000_000).getBytes(StandardCharsets.US_ASCII);
         Await.until("the leader has saved a snapshot", LIMIT, () -> {
-            require(leader.ask(content, "config", "create", "filler", "-"));
-            ask("config", "rm", "filler");
+            require(leader.query(content, "config", "create", "filler", "-"));
+            query("config", "rm", "filler");
             return snapshots() > before;
         });
     }
@@ -254,7 +254,7 @@ final class ScaleMeasurements {
 
     private static Optional<Installation> leaderAmong(List<Installation> candidates) {
         return candidates.stream()
-                .filter(manager -> manager.ask("node", "inspect", "--format", "{{.ManagerStatus.Leader}}", "self")
+                .filter(manager -> manager.query("node", "inspect", "--format", "{{.ManagerStatus.Leader}}", "self")
                         .output()
                         .contains("true"))
                 .findFirst();
@@ -301,12 +301,12 @@ final class ScaleMeasurements {
         var file = leader.write(stack + ".yml", compose);
         long begin = System.nanoTime();
         String[] command = {"deploy", "--detach", "--resolve-image", "never", "-c", file.toString(), stack};
-        var first = leader.ask(command);
+        var first = leader.query(command);
         if (first.code() != 0) {
             // A leader change can leave the outcome unknown, and the error says to run the command again.
             System.out.println(first.all());
             repeated.incrementAndGet();
-            ask(command);
+            query(command);
         }
         return since(begin);
     }
@@ -316,15 +316,15 @@ final class ScaleMeasurements {
     }
 
     private String token(String role) {
-        return ask("swarm", "join-token", "-q", role).strip();
+        return query("swarm", "join-token", "-q", role).strip();
     }
 
-    private String ask(String... arguments) {
-        return ask(leader, arguments);
+    private String query(String... arguments) {
+        return query(leader, arguments);
     }
 
-    private static String ask(Installation manager, String... arguments) {
-        return require(manager.ask(arguments));
+    private static String query(Installation manager, String... arguments) {
+        return require(manager.query(arguments));
     }
 
     private static String require(Installation.Ended ended) {

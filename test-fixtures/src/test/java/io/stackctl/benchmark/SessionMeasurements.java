@@ -80,7 +80,7 @@ final class SessionMeasurements {
         Await.until(
                 "all nodes have their desired state",
                 LIMIT,
-                () -> sessions.stream().allMatch(session -> session.told > 0));
+                () -> sessions.stream().allMatch(session -> session.reported > 0));
         for (int change = 0; change <= 2 * CHANGES; change++) {
             sessions.forEach(Session::forget);
             double began = processorTime();
@@ -110,7 +110,7 @@ final class SessionMeasurements {
 
     /** The time at which the last node received an update. */
     private static long last(List<Session> sessions) {
-        return sessions.stream().mapToLong(session -> session.told).max().orElseThrow();
+        return sessions.stream().mapToLong(session -> session.reported).max().orElseThrow();
     }
 
     private static void awaitAll(List<Session> sessions, Revision revision) {
@@ -148,12 +148,12 @@ final class SessionMeasurements {
         private long reports;
         private volatile Revision follows = Revision.ZERO;
         private final AtomicLong bytes = new AtomicLong();
-        private volatile long told;
+        private volatile long reported;
 
         Session(ManagedChannel channel, ClusterState state, NodeId node) {
             manager = AgentsGrpc.newStub(channel).session(this);
             var description = state.nodes().get(node).orElseThrow().description();
-            say(AgentMessage.newBuilder()
+            send(AgentMessage.newBuilder()
                     .setHello(Hello.newBuilder()
                             .setNodeId(node.value())
                             .setIncarnation(1)
@@ -161,7 +161,7 @@ final class SessionMeasurements {
                     .build());
         }
 
-        private synchronized void say(AgentMessage message) {
+        private synchronized void send(AgentMessage message) {
             manager.onNext(message);
         }
 
@@ -177,10 +177,10 @@ final class SessionMeasurements {
             report(List.of(report(task.service().value(), task.task().value(), Phase.FAILED)));
         }
 
-        private synchronized void report(List<TaskReport> news) {
+        private synchronized void report(List<TaskReport> update) {
             reports++;
-            say(AgentMessage.newBuilder()
-                    .setReports(Reports.newBuilder().setSequence(reports).addAllReports(news))
+            send(AgentMessage.newBuilder()
+                    .setReports(Reports.newBuilder().setSequence(reports).addAllReports(update))
                     .build());
         }
 
@@ -203,9 +203,9 @@ final class SessionMeasurements {
             if (!assignments.getComplete() && assignments.getTasksCount() > 0) {
                 report(assignments.getTasksList().stream().map(Session::done).toList());
             }
-            told = System.nanoTime();
+            reported = System.nanoTime();
             follows = new Revision(assignments.getRevision());
-            say(AgentMessage.newBuilder()
+            send(AgentMessage.newBuilder()
                     .setApplied(AppliedRevision.newBuilder().setRevision(assignments.getRevision()))
                     .build());
         }

@@ -64,13 +64,13 @@ final class SimulatedFleet implements AutoCloseable {
     private final EventLoops loops = EventLoops.start(2);
     private final List<SimulatedNode> nodes = new CopyOnWriteArrayList<>();
     private final Semaphore connecting = new Semaphore(CONNECTING, true);
-    private final Path folder;
+    private final Path directory;
 
     /** Stands in for the port of every node, which the leader probes while a node has no session. */
     private final ServerSocket port = new ServerSocket(0, BACKLOG, InetAddress.getLoopbackAddress());
 
-    SimulatedFleet(Path folder) throws IOException {
-        this.folder = folder;
+    SimulatedFleet(Path directory) throws IOException {
+        this.directory = directory;
         Thread.ofPlatform().daemon().start(this::acceptProbes);
     }
 
@@ -114,7 +114,7 @@ final class SimulatedFleet implements AutoCloseable {
                                 name,
                                 "127.0.0.1:" + port.getLocalPort()),
                         List.of(manager));
-        var file = folder.resolve(name);
+        var file = directory.resolve(name);
         KnownManagers.write(file, joined.managers());
         var dialer = Optional.of(new Dialer(loops, joined.credentials()));
         var description = new Node.Description(

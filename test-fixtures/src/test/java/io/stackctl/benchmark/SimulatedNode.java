@@ -132,9 +132,9 @@ final class SimulatedNode implements AutoCloseable {
             for (var message = session.receive(); message.isPresent(); message = session.receive()) {
                 releasePermit();
                 totals.bytes().add(message.get().getSerializedSize());
-                if (message.get().hasStanding()) {
-                    heartbeat = Duration.ofMillis(message.get().getStanding().getHeartbeatMillis());
-                    session.told(message.get().getStanding());
+                if (message.get().hasMembership()) {
+                    heartbeat = Duration.ofMillis(message.get().getMembership().getHeartbeatMillis());
+                    session.membershipReceived(message.get().getMembership());
                     send(
                             session,
                             AgentMessage.newBuilder()

@@ -35,28 +35,28 @@ final class StartMeasurements {
     private static final Pattern TIMES = Pattern.compile("(\\d+)m([\\d.]+)s (\\d+)m([\\d.]+)s\\s*$");
 
     private final Figures figures = new Figures();
-    private final Path folder;
+    private final Path directory;
     private final Path installed;
     private final int runs;
 
-    private StartMeasurements(Path folder, Path installed, int runs) {
-        this.folder = folder;
+    private StartMeasurements(Path directory, Path installed, int runs) {
+        this.directory = directory;
         this.installed = installed;
         this.runs = runs;
     }
 
     /** Arguments: the results file, the directory of an installed tree, and the number of runs per command. */
     public static void main(String[] arguments) throws Exception {
-        var folder = Files.createTempDirectory("start");
-        var measurements = new StartMeasurements(folder, Path.of(arguments[1]), Integer.parseInt(arguments[2]));
+        var directory = Files.createTempDirectory("start");
+        var measurements = new StartMeasurements(directory, Path.of(arguments[1]), Integer.parseInt(arguments[2]));
         try (var engine = TestEngine.start(EngineOptions.plain());
-                var machine = Installation.founded(folder, engine.host())) {
-            var stack = Files.writeString(folder.resolve("stack.yml"), STACK).toString();
-            var deployed = machine.run("deploy", "-c", stack, "demo");
+                var host = Installation.founded(directory, engine.host())) {
+            var stack = Files.writeString(directory.resolve("stack.yml"), STACK).toString();
+            var deployed = host.run("deploy", "-c", stack, "demo");
             if (deployed.code() != 0) {
                 throw new IllegalStateException(deployed.all());
             }
-            measurements.commands(machine.host(), stack);
+            measurements.commands(host.host(), stack);
             measurements.firstRequest(stack);
         }
         measurements.figures.write(Path.of(arguments[0]));
@@ -100,12 +100,12 @@ final class StartMeasurements {
         builder.environment().putAll(variables);
         long begin = System.nanoTime();
         var process = builder.start();
-        var said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         int code = process.waitFor();
         var took = Duration.ofNanos(System.nanoTime() - begin);
-        var times = TIMES.matcher(said);
+        var times = TIMES.matcher(output);
         if (code != 0 || !times.find()) {
-            throw new IllegalStateException(name + " exited with code " + code + ": " + said);
+            throw new IllegalStateException(name + " exited with code " + code + ": " + output);
         }
         if (counted) {
             figures.add(name, took);
@@ -119,7 +119,7 @@ final class StartMeasurements {
 
     /** Measures a deploy's local work, from startup to its first request. The stub daemon only listens. */
     private void firstRequest(String stack) throws IOException, InterruptedException {
-        var socket = folder.resolve("listening.sock");
+        var socket = directory.resolve("listening.sock");
         try (var server = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
             server.bind(UnixDomainSocketAddress.of(socket));
             for (int run = 0; run <= runs; run++) {
@@ -141,10 +141,10 @@ final class StartMeasurements {
 
     /** The CLI first probes the socket without sending anything. */
     private static void awaitRequest(ServerSocketChannel server) throws IOException {
-        int heard = -1;
-        while (heard < 0) {
+        int received = -1;
+        while (received < 0) {
             try (var connection = server.accept()) {
-                heard = connection.read(ByteBuffer.allocate(1));
+                received = connection.read(ByteBuffer.allocate(1));
             }
         }
     }

@@ -71,9 +71,9 @@ final class SwarmClusterMeasurements implements AutoCloseable {
                 () -> ready(host(1)) == lab.hosts().size());
     }
 
-    private long ready(Host asked) {
+    private long ready(Host requested) {
         try {
-            return docker(asked, "node", "ls", "--format", "{{.Status}}")
+            return docker(requested, "node", "ls", "--format", "{{.Status}}")
                     .lines()
                     .filter("Ready"::equals)
                     .count();
@@ -114,7 +114,7 @@ final class SwarmClusterMeasurements implements AutoCloseable {
         if (!host(5).isOn()) {
             host(5).powerOn();
             host(5).engine().start();
-            host(5).engine().awaitAnswer();
+            host(5).engine().awaitResponse();
         }
         awaitReady();
         Await.until("the swarm's tasks are gone", LIMIT, () -> containers(host(4)) + containers(host(5)) == 0);
@@ -143,7 +143,7 @@ final class SwarmClusterMeasurements implements AutoCloseable {
         });
         figures.add("peer, leader kill -9 to the next accepted write", Duration.ofNanos(System.nanoTime() - begin));
         leader.engine().start();
-        leader.engine().awaitAnswer();
+        leader.engine().awaitResponse();
         awaitReady();
     }
 
@@ -159,15 +159,15 @@ final class SwarmClusterMeasurements implements AutoCloseable {
         var command = new ArrayList<>(List.of("docker", "-H", host.engine().address()));
         command.addAll(List.of(arguments));
         var process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        var said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         try {
             if (!process.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS) || process.exitValue() != 0) {
-                throw new IllegalStateException(String.join(" ", command) + "\n" + said);
+                throw new IllegalStateException(String.join(" ", command) + "\n" + output);
             }
         } catch (InterruptedException e) {
             throw new IllegalStateException(e);
         }
-        return said;
+        return output;
     }
 
     @Override

@@ -58,19 +58,19 @@ final class SwarmComparison {
 
     /** The rounds alternate, so that load on the host affects both. There is no warm-up. */
     private void writes() throws Exception {
-        try (var machine = Installation.founded(root, engine.host());
+        try (var host = Installation.founded(root, engine.host());
                 var _ = new SwarmBaseline(engine)) {
             for (int clients : List.of(1, 16)) {
                 int configs = clients == 1 ? 1_000 : 3_200;
                 var row = "Configs created per second, " + (clients == 1 ? "1 client" : clients + " clients");
                 for (int round = 0; round < WRITE_ROUNDS; round++) {
-                    var before = cpuTime(machine);
-                    table.add(row, OURS, "", ConfigWriter.rate(machine.dockerSocket(), clients, configs));
+                    var before = cpuTime(host);
+                    table.add(row, OURS, "", ConfigWriter.rate(host.dockerSocket(), clients, configs));
                     table.add(
                             row + ": daemon CPU per config",
                             OURS,
                             "ms",
-                            cpuTime(machine).minus(before).toMillis() / (double) configs);
+                            cpuTime(host).minus(before).toMillis() / (double) configs);
                     table.add(
                             row,
                             SWARM,
@@ -82,16 +82,16 @@ final class SwarmComparison {
     }
 
     private void deploys() throws Exception {
-        try (var machine = Installation.founded(root, engine.host())) {
-            var before = cpuTime(machine);
+        try (var host = Installation.founded(root, engine.host())) {
+            var before = cpuTime(host);
             deploys(
                     OURS,
-                    file -> require(machine.run("deploy", "--resolve-image", "never", "-c", file, "demo")),
-                    stack -> require(machine.run("rm", stack)));
+                    file -> require(host.run("deploy", "--resolve-image", "never", "-c", file, "demo")),
+                    stack -> require(host.run("rm", stack)));
             table.add(
                     "Daemon CPU for all deploys and removals",
                     OURS,
-                    cpuTime(machine).minus(before));
+                    cpuTime(host).minus(before));
         }
         try (var swarm = new SwarmBaseline(engine)) {
             deploys(
@@ -153,8 +153,8 @@ final class SwarmComparison {
         table.add(row, column, Duration.ofNanos(System.nanoTime() - begin));
     }
 
-    private static Duration cpuTime(Installation machine) {
-        return ProcessHandle.of(machine.pid())
+    private static Duration cpuTime(Installation host) {
+        return ProcessHandle.of(host.pid())
                 .flatMap(process -> process.info().totalCpuDuration())
                 .orElseThrow();
     }

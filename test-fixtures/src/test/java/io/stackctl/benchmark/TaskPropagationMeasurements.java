@@ -35,18 +35,18 @@ final class TaskPropagationMeasurements {
 
     private final LabCluster cluster;
     private final Figures figures;
-    private final Path folder;
+    private final Path directory;
 
     TaskPropagationMeasurements(LabCluster cluster, Figures figures) throws IOException {
         this.cluster = cluster;
         this.figures = figures;
-        this.folder = Files.createTempDirectory("news");
+        this.directory = Files.createTempDirectory("news");
     }
 
     void measure() {
         cluster.deployed(cluster.member(1), "demo", STACK);
         var tables = cluster.members().stream()
-                .map(member -> new WatchedTable(member.host(), folder.resolve(member.name())))
+                .map(member -> new WatchedTable(member.host(), directory.resolve(member.name())))
                 .toList();
         for (int round = 0; round < ROUNDS_BEFORE + ROUNDS; round++) {
             for (int tasks = 2; tasks <= MOST; tasks++) {
@@ -98,10 +98,10 @@ final class TaskPropagationMeasurements {
                 .inspectContainerCmd(container)
                 .exec()
                 .getState();
-        var looks = Objects.requireNonNull(state.getHealth()).getLog();
-        return looks.stream()
-                .filter(look -> look.getExitCodeLong() == 0)
-                .map(look -> OffsetDateTime.parse(look.getEnd()).toInstant())
+        var checks = Objects.requireNonNull(state.getHealth()).getLog();
+        return checks.stream()
+                .filter(check -> check.getExitCodeLong() == 0)
+                .map(check -> OffsetDateTime.parse(check.getEnd()).toInstant())
                 .min(Instant::compareTo)
                 .orElseThrow();
     }

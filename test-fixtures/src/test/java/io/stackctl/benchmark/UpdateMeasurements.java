@@ -54,23 +54,23 @@ final class UpdateMeasurements {
 
     private void ours(List<String> parts) throws Exception {
         try (var engine = TestEngine.start(EngineOptions.withLiveRestore());
-                var machine = Installation.founded(root, engine.host())) {
+                var host = Installation.founded(root, engine.host())) {
             if (parts.contains("rolling")) {
                 for (var order : LoadStack.Order.values()) {
-                    rolling(engine, machine, order);
+                    rolling(engine, host, order);
                 }
             }
             if (parts.contains("rollback")) {
-                rollback(machine);
+                rollback(host);
             }
             if (parts.contains("diff")) {
-                diff(machine);
+                diff(host);
             }
             if (parts.contains("load")) {
-                load(machine, "polite", List.of(TestImages.POLITE, TestImages.POLITE_2));
+                load(host, "polite", List.of(TestImages.POLITE, TestImages.POLITE_2));
             }
             if (parts.contains("abrupt")) {
-                load(machine, "abrupt", List.of(TestImages.ABRUPT, TestImages.ABRUPT_2));
+                load(host, "abrupt", List.of(TestImages.ABRUPT, TestImages.ABRUPT_2));
             }
         }
     }
@@ -88,12 +88,12 @@ final class UpdateMeasurements {
                 """.formatted(image, rollout);
     }
 
-    private void rolling(TestEngine engine, Installation machine, LoadStack.Order order) throws Exception {
+    private void rolling(TestEngine engine, Installation host, LoadStack.Order order) throws Exception {
         var rollout = "parallelism: 2, order: " + order;
-        deploy(machine, "ten", ten(TestImages.IDLE, rollout), 0);
+        deploy(host, "ten", ten(TestImages.IDLE, rollout), 0);
         for (int round = 0; round <= ROUNDS; round++) {
-            var profile = new CpuProfile(List.of(machine.pid()));
-            var took = deploy(machine, "ten", ten(round % 2 == 0 ? TestImages.IDLE_2 : TestImages.IDLE, rollout), 0);
+            var profile = new CpuProfile(List.of(host.pid()));
+            var took = deploy(host, "ten", ten(round % 2 == 0 ? TestImages.IDLE_2 : TestImages.IDLE, rollout), 0);
             if (round > 0) {
                 profile.into(figures, "10 replicas, 2 at a time, " + order + ": deploy");
                 figures.add("10 replicas, 2 at a time, " + order + ": deploy", took);
@@ -107,33 +107,33 @@ final class UpdateMeasurements {
                 }
             }
         }
-        require(machine.run("rm", "ten"));
+        require(host.run("rm", "ten"));
     }
 
     /** Measures until the command exits with code 3, when the old spec has been restored and monitored. */
-    private void rollback(Installation machine) throws IOException {
+    private void rollback(Installation host) throws IOException {
         for (var order : LoadStack.Order.values()) {
             var rollout = "parallelism: 2, failure_action: rollback, order: " + order;
-            deploy(machine, "ten", ten(TestImages.IDLE, rollout), 0);
+            deploy(host, "ten", ten(TestImages.IDLE, rollout), 0);
             for (int round = 0; round < 3; round++) {
                 figures.add(
                         "a task that ends at once, " + order + ": deploy to rolled back",
-                        deploy(machine, "ten", ten(TestImages.EXIT, rollout), 3));
+                        deploy(host, "ten", ten(TestImages.EXIT, rollout), 3));
                 figures.add(
                         "an image that is not there, " + order + ": deploy to rolled back",
-                        deploy(machine, "ten", ten("registry.invalid/nothing:1", rollout), 3));
+                        deploy(host, "ten", ten("registry.invalid/nothing:1", rollout), 3));
             }
-            require(machine.run("rm", "ten"));
+            require(host.run("rm", "ten"));
         }
     }
 
-    private void diff(Installation machine) throws IOException {
-        deploy(machine, "fifty", fifty(TestImages.IDLE), 0);
+    private void diff(Installation host) throws IOException {
+        deploy(host, "fifty", fifty(TestImages.IDLE), 0);
         for (int round = 0; round <= 2 * ROUNDS; round++) {
             for (var image : List.of(TestImages.IDLE, TestImages.IDLE_2)) {
-                machine.write("fifty.yml", fifty(image));
+                host.write("fifty.yml", fifty(image));
                 long begin = System.nanoTime();
-                require(machine.run("diff", "-c", "fifty.yml", "fifty"));
+                require(host.run("diff", "-c", "fifty.yml", "fifty"));
                 var took = Duration.ofNanos(System.nanoTime() - begin);
                 if (round > 0) {
                     var what = image.equals(TestImages.IDLE) ? "unchanged" : "every image changed";
@@ -141,7 +141,7 @@ final class UpdateMeasurements {
                 }
             }
         }
-        require(machine.run("rm", "fifty"));
+        require(host.run("rm", "fifty"));
     }
 
     private static String fifty(String image) {
@@ -163,8 +163,8 @@ final class UpdateMeasurements {
         return file.toString();
     }
 
-    private void load(Installation machine, String name, List<String> images) throws IOException {
-        var stack = new LoadStack(machine, root, name, new LoadStack.Shape(18_732, 6, 2, images));
+    private void load(Installation host, String name, List<String> images) throws IOException {
+        var stack = new LoadStack(host, root, name, new LoadStack.Shape(18_732, 6, 2, images));
         for (var order : LoadStack.Order.values()) {
             for (int i = 0; i < ROUNDS; i++) {
                 stack.update(order);
@@ -183,10 +183,10 @@ final class UpdateMeasurements {
         counts.failures().stream().limit(20).forEach(System.out::println);
     }
 
-    private static Duration deploy(Installation machine, String name, String file, int code) throws IOException {
-        machine.write(name + ".yml", file);
+    private static Duration deploy(Installation host, String name, String file, int code) throws IOException {
+        host.write(name + ".yml", file);
         long begin = System.nanoTime();
-        var ended = machine.run("deploy", "-c", name + ".yml", name);
+        var ended = host.run("deploy", "-c", name + ".yml", name);
         var took = Duration.ofNanos(System.nanoTime() - begin);
         if (ended.code() != code) {
             throw new IllegalStateException(ended.all());

@@ -69,7 +69,7 @@ final class VolumeMeasurements {
 
     /** Both programs get the socket itself, so no other process copies the data. */
     private void tar(String route, Member source, Member target) {
-        var copy = target.host().folder().resolve("copy");
+        var copy = target.host().directory().resolve("copy");
         target.host().run("mkdir " + copy);
         var receiver = target.host()
                 .start(
@@ -86,7 +86,7 @@ final class VolumeMeasurements {
                                 "-xf",
                                 "-"),
                         Map.of(),
-                        target.host().folder().resolve("tar.log"));
+                        target.host().directory().resolve("tar.log"));
         target.host().run("until ss -ltn | grep -q :9000; do sleep 0.05; done");
         long begin = System.nanoTime();
         source.host()
@@ -119,6 +119,6 @@ final class VolumeMeasurements {
     }
 
     private static Path data(Member member) {
-        return member.host().folder().resolve("engine/volumes/big/_data");
+        return member.host().directory().resolve("engine/volumes/big/_data");
     }
 }

@@ -44,15 +44,15 @@ public record CliRun(int code, String out, String err) {
                 () -> run(Map.of("USER", "tester"), "", ClusterClient::connect, err, whole.toArray(String[]::new)));
     }
 
-    /** Runs a command with the contexts stored in {@code folder}. */
-    public static CliRun configured(Path folder, String... arguments) {
-        return run(Map.of("USER", "tester", "STACKCTL_CONFIG", folder.toString()), "", arguments);
+    /** Runs a command with the contexts stored in {@code directory}. */
+    public static CliRun configured(Path directory, String... arguments) {
+        return run(Map.of("USER", "tester", "STACKCTL_CONFIG", directory.toString()), "", arguments);
     }
 
-    /** Runs a command with the contexts stored in {@code folder}, calling {@code delay} before each connection. */
-    public static CliRun configured(Path folder, Runnable delay, String... arguments) {
+    /** Runs a command with the contexts stored in {@code directory}, calling {@code delay} before each connection. */
+    public static CliRun configured(Path directory, Runnable delay, String... arguments) {
         return run(
-                Map.of("USER", "tester", "STACKCTL_CONFIG", folder.toString()),
+                Map.of("USER", "tester", "STACKCTL_CONFIG", directory.toString()),
                 "",
                 host -> {
                     delay.run();

@@ -11,10 +11,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 class HistoryChangesTest {
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     private void deploy(ProcessCluster cluster, String content, String message) throws IOException {
-        var file = folder.resolve("docker-compose.yml");
+        var file = directory.resolve("docker-compose.yml");
         Files.writeString(file, content);
         var run = ProcessRun.of(
                 cluster, "deploy", "--prune", "--resolve-image", "never", "-c", file.toString(), "-m", message, "demo");
@@ -23,7 +23,7 @@ class HistoryChangesTest {
 
     @Test
     void eachRevisionIsComparedWithTheOneBefore() throws Exception {
-        try (var cluster = new ProcessCluster(folder.resolve("cluster"))) {
+        try (var cluster = new ProcessCluster(directory.resolve("cluster"))) {
             cluster.engine().addImage("app:1");
             cluster.engine().addImage("app:2");
             deploy(cluster, """

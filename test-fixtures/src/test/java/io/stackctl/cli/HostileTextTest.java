@@ -26,17 +26,17 @@ class HostileTextTest {
     private static final Duration LIMIT = Duration.ofSeconds(20);
 
     @TempDir
-    static Path folder;
+    static Path directory;
 
     private static ProcessCluster cluster;
 
     @BeforeAll
     static void fillEveryFreeField() throws Exception {
-        cluster = new ProcessCluster(folder);
+        cluster = new ProcessCluster(directory);
         cluster.engine().addImage("app:1");
         cluster.engine().warn(HOSTILE);
         var label = "note=" + HOSTILE;
-        var content = Files.writeString(folder.resolve("content"), HOSTILE).toString();
+        var content = Files.writeString(directory.resolve("content"), HOSTILE).toString();
         good("deploy", "-d", "--resolve-image", "never", "-m", HOSTILE, "-c", file("one.yml", HOSTILE), "demo");
         good("node", "update", "--label-add", label, node());
         good("network", "create", "--label", label, "edge");
@@ -67,7 +67,7 @@ class HostileTextTest {
     }
 
     private static String file(String name, String text) throws Exception {
-        return Files.writeString(folder.resolve(name), """
+        return Files.writeString(directory.resolve(name), """
                 services:
                   web:
                     image: app:1
@@ -100,7 +100,7 @@ class HostileTextTest {
 
     private static String[] arguments(String line) {
         return line.replace("NODE", node())
-                .replace("FILE", folder.resolve("two.yml").toString())
+                .replace("FILE", directory.resolve("two.yml").toString())
                 .split(" ");
     }
 
@@ -184,13 +184,13 @@ class HostileTextTest {
     }
 
     @Test
-    void aValueCannotAddARowToATableButATemplateMayAddColours() {
+    void aValueCannotAddARowToATableButATemplateMayAddColors() {
         assertThat(good("history", "demo").lines()).hasSize(2);
         assertThat(good("service", "ls", "--format", "\u001b[1m{{.Name}}")).isEqualTo("\u001b[1mdemo_web\n");
     }
 
     @Test
-    void markdownNamesChangedFreeTextWithoutItsContentUnlessAsked() {
+    void markdownNamesChangedFreeTextWithoutItsContentUnlessRequested() {
         var hidden = good(arguments("diff --resolve-image never -o markdown -c FILE demo"));
         var shown = good(arguments("diff --resolve-image never -o markdown --show-values -c FILE demo"));
 

@@ -17,13 +17,13 @@ class NetworkTutorialTest {
     private static final Duration LIMIT = Duration.ofSeconds(20);
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     private ProcessCluster cluster;
 
     @BeforeEach
     void start() throws Exception {
-        cluster = new ProcessCluster(folder);
+        cluster = new ProcessCluster(directory);
         cluster.engine().addImage("proxy:1");
     }
 
@@ -50,7 +50,7 @@ class NetworkTutorialTest {
 
     /** A stack with one service on the external network {@code edge}. */
     private String proxy() throws Exception {
-        return Files.writeString(folder.resolve("proxy.yml"), """
+        return Files.writeString(directory.resolve("proxy.yml"), """
                         services:
                           proxy:
                             image: proxy:1
@@ -65,7 +65,7 @@ class NetworkTutorialTest {
     }
 
     @Test
-    void aStackIsOnANetworkThatWasMadeBeforeAndThatOutlivesIt() throws Exception {
+    void aStackIsOnANetworkThatWasCreatedBeforeAndThatOutlivesIt() throws Exception {
         var file = proxy();
         assertThat(refused("deploy -c " + file + " proxy"))
                 .contains("network \"edge\" is declared as external, but could not be found. You need to create a"
@@ -157,7 +157,7 @@ class NetworkTutorialTest {
     @Test
     void aFileThatTakesTheSubnetOfAnotherNetworkIsRefusedWithItsName() throws Exception {
         good("network create --subnet 10.70.0.0/24 front");
-        var file = Files.writeString(folder.resolve("own.yml"), """
+        var file = Files.writeString(directory.resolve("own.yml"), """
                 services:
                   web:
                     image: proxy:1
@@ -171,7 +171,7 @@ class NetworkTutorialTest {
     }
 
     @Test
-    void onlyWhatNobodyNeedsIsPruned() throws Exception {
+    void onlyWhatNothingNeedsIsPruned() throws Exception {
         good("network create edge");
         good("network create --label keep idle");
         good("network create unused");
@@ -229,7 +229,7 @@ class NetworkTutorialTest {
     @Test
     void aNetworkOfAStackGoesWithTheStack() throws Exception {
         var file = Files.writeString(
-                folder.resolve("own.yml"),
+                directory.resolve("own.yml"),
                 "services: {web: {image: 'proxy:1', networks: [back]}}\nnetworks: {back: {}}\n");
         good("deploy -d -c " + file + " demo");
         assertThat(good("network ls -f label=com.docker.stack.namespace=demo --format {{.Name}}"))

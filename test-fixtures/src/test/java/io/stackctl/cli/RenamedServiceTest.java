@@ -12,10 +12,10 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests renaming a service that publishes a port. */
 class RenamedServiceTest {
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     private String stack(String service) throws IOException {
-        return Files.writeString(folder.resolve(service + ".yml"), """
+        return Files.writeString(directory.resolve(service + ".yml"), """
                         services:
                           %s:
                             image: app:1
@@ -28,8 +28,8 @@ class RenamedServiceTest {
     }
 
     @Test
-    void itsPortIsFreeWithPruneAndTheRefusalSaysSo() throws Exception {
-        try (var cluster = new ProcessCluster(folder)) {
+    void itsPortIsFreeWithPruneAndTheRefusalReportsIt() throws Exception {
+        try (var cluster = new ProcessCluster(directory)) {
             cluster.engine().addImage("app:1");
             var first = ProcessRun.of(cluster, "deploy", "-c", stack("web"), "demo");
             assertThat(first.code()).as(first.err()).isZero();

@@ -20,13 +20,13 @@ import org.junit.jupiter.api.io.TempDir;
 /** Counts above their limits are refused by the manager, whichever API sends them, and nothing is stored. */
 class RequestLimitsTest {
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     private ProcessCluster cluster;
 
     @BeforeEach
     void start() throws Exception {
-        cluster = new ProcessCluster(folder);
+        cluster = new ProcessCluster(directory);
     }
 
     @AfterEach
@@ -67,7 +67,7 @@ class RequestLimitsTest {
 
     @Test
     void theReplicasOfAllServicesCountTogether() throws Exception {
-        var file = Files.writeString(folder.resolve("many.yml"), """
+        var file = Files.writeString(directory.resolve("many.yml"), """
                 services:
                   a: &many {image: "app:1", scale: 50000}
                   b: *many
@@ -85,7 +85,7 @@ class RequestLimitsTest {
 
     @Test
     void theIngressPortsOfAllServicesCountTogether() throws Exception {
-        var file = Files.writeString(folder.resolve("ports.yml"), """
+        var file = Files.writeString(directory.resolve("ports.yml"), """
                 services:
                   a: {image: "app:1", ports: ["10001-15000:10001-15000"]}
                   b: {image: "app:1", ports: ["20001-25000:20001-25000"]}

@@ -17,13 +17,13 @@ class ServiceTutorialTest {
     private static final Duration LIMIT = Duration.ofSeconds(20);
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     private ProcessCluster cluster;
 
     @BeforeEach
     void start() throws Exception {
-        cluster = new ProcessCluster(folder);
+        cluster = new ProcessCluster(directory);
         cluster.engine().addImage("alpine:latest");
         cluster.engine().addImage("redis:7.2");
         cluster.engine().addImage("redis:7.4");
@@ -45,7 +45,7 @@ class ServiceTutorialTest {
     }
 
     @Test
-    void aServiceIsMadeLookedAtScaledAndRemoved() {
+    void aServiceIsCreatedInspectedScaledAndRemoved() {
         var created =
                 run("service create --update-monitor 1ms --replicas 1 --name helloworld alpine ping -c 3 docker.com");
         assertThat(created.code()).as(created.err()).isZero();
@@ -114,7 +114,7 @@ class ServiceTutorialTest {
 
     @Test
     void whatIsChangedOnAServiceOfAStackIsDriftUntilTheNextDeploy() throws Exception {
-        var file = Files.writeString(folder.resolve("compose.yml"), """
+        var file = Files.writeString(directory.resolve("compose.yml"), """
                 version: "3.8"
                 services:
                   web:
@@ -130,7 +130,7 @@ class ServiceTutorialTest {
         assertThat(good("diff -c " + file + " demo"))
                 .contains("drift: web deploy.replicas is 2 in the cluster, 1 in revision 1");
         assertThat(good("history --format {{.Result}} demo")).isEqualTo("settled, changed since: web\n");
-        var exported = Files.writeString(folder.resolve("exported.yml"), good("export demo"));
+        var exported = Files.writeString(directory.resolve("exported.yml"), good("export demo"));
         assertThat(good("diff --exit-code -c " + exported + " demo"))
                 .contains("drift")
                 .startsWith("demo  revision 1, nothing to change");
@@ -142,7 +142,7 @@ class ServiceTutorialTest {
     }
 
     @Test
-    void portsOfAServiceWithoutANetworkAreReachedOverOneThatIsMadeForThem() {
+    void portsOfAServiceWithoutANetworkAreReachedOverOneThatIsCreatedForThem() {
         good("service create --update-monitor 1ms --name redis -p 6380:6379/udp redis:7.2");
         assertThat(good("service ls --format {{.Ports}}")).isEqualTo("*:6380->6379/udp\n");
         assertThat(good("service inspect --pretty redis"))
@@ -155,7 +155,7 @@ class ServiceTutorialTest {
     }
 
     @Test
-    void requestsThatCannotBeMetSayWhy() {
+    void requestsThatCannotBeMetReportWhy() {
         good("service create --update-monitor 1ms --name redis redis:7.2");
         assertThat(run("service create --name redis redis:7.2").err()).startsWith("service redis already exists");
         assertThat(run("service create --name a --network nowhere redis:7.2").err())

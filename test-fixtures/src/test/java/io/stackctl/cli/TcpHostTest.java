@@ -65,7 +65,7 @@ class TcpHostTest {
     private static final ClusterId CLUSTER = new ClusterId("cluster-1");
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     private final EventLoops loops = EventLoops.start(2);
     private final CompletableFuture<Throwable> fatal = new CompletableFuture<>();
@@ -148,7 +148,7 @@ class TcpHostTest {
                 false);
         var environment = new HashMap<>(variables);
         environment.put("USER", "tester");
-        environment.put("STACKCTL_CONFIG", folder.resolve("config").toString());
+        environment.put("STACKCTL_CONFIG", directory.resolve("config").toString());
         var context = new CommandContext(
                 terminal,
                 environment,
@@ -172,7 +172,7 @@ class TcpHostTest {
     }
 
     private Path kept() {
-        return folder.resolve("config/contexts/prod.pem");
+        return directory.resolve("config/contexts/prod.pem");
     }
 
     @Test
@@ -196,14 +196,14 @@ class TcpHostTest {
     }
 
     @Test
-    void aContextGoesOnWithAnotherManagerWhenTheNamedOneIsGone() throws Exception {
+    void aContextContinuesWithAnotherManagerWhenTheNamedOneIsGone() throws Exception {
         createContext();
         good("--context prod node ls");
-        var managers = folder.resolve("config/contexts/prod.managers");
+        var managers = directory.resolve("config/contexts/prod.managers");
         assertThat(managers).hasContent("127.0.0.1:2377");
 
         int gone = FreePorts.next();
-        var context = folder.resolve("config/contexts/prod.properties");
+        var context = directory.resolve("config/contexts/prod.properties");
         Files.writeString(context, "host=tcp://127.0.0.1:" + gone + "\n");
         Files.writeString(managers, "127.0.0.1:" + port.port() + "\n");
         assertThat(good("--context prod node ls -q").out()).isEqualTo("manager1\n");
@@ -213,7 +213,7 @@ class TcpHostTest {
 
     @Test
     void aPipelineNamesAHostAndAFile() throws Exception {
-        var file = folder.resolve("ci.pem");
+        var file = directory.resolve("ci.pem");
         assertThat(good("--host unix:///manager.sock swarm client create ci -o " + file)
                         .out())
                 .isEqualTo(file + "\n");
@@ -236,13 +236,13 @@ class TcpHostTest {
         assertThat(run("--host unix:///manager.sock swarm client create ci -o " + file)
                         .err())
                 .contains("already exists");
-        assertThat(run("--host unix:///manager.sock swarm client create a/b -o " + folder.resolve("x"))
+        assertThat(run("--host unix:///manager.sock swarm client create a/b -o " + directory.resolve("x"))
                         .err())
                 .startsWith("client name \"a/b\" is invalid");
-        assertThat(run("--host unix:///manager.sock swarm client create c --valid 999d -o " + folder.resolve("x"))
+        assertThat(run("--host unix:///manager.sock swarm client create c --valid 999d -o " + directory.resolve("x"))
                         .err())
                 .startsWith("the lifetime of a client certificate must be between 5 minutes and 366 days");
-        assertThat(folder.resolve("x")).doesNotExist();
+        assertThat(directory.resolve("x")).doesNotExist();
     }
 
     @Test
@@ -262,7 +262,7 @@ class TcpHostTest {
     @Test
     void oneThatWasRevokedIsRefusedWithTheReason() throws Exception {
         createContext();
-        var copy = Files.copy(kept(), folder.resolve("copy.pem"));
+        var copy = Files.copy(kept(), directory.resolve("copy.pem"));
         assertThat(good("--context prod swarm client rm tester@prod").out()).isEqualTo("tester@prod\n");
         assertThat(good("-H unix:///manager.sock swarm client ls -q").out()).isEmpty();
         assertThat(run("--host tcp://127.0.0.1:" + port.port() + " --certificate " + copy + " node ls")
@@ -276,7 +276,7 @@ class TcpHostTest {
         var yesterday = Instant.now().minus(Duration.ofDays(1));
         var shown = ClientChannel.Shown.made(request ->
                 authority.issue(request, new Operator(new ClientId("old"), CLUSTER), Duration.ofHours(1), yesterday));
-        var file = Files.writeString(folder.resolve("old.pem"), shown.chain() + shown.key() + trust.root());
+        var file = Files.writeString(directory.resolve("old.pem"), shown.chain() + shown.key() + trust.root());
         var run = run("--host tcp://127.0.0.1:" + port.port() + " --certificate " + file + " node ls");
         assertThat(run.err())
                 .startsWith("the client certificate " + file + " expired at ")
@@ -287,7 +287,7 @@ class TcpHostTest {
     }
 
     @Test
-    void whoeverElseAnswersIsNamed() throws Exception {
+    void anyOtherServerThatRespondsIsNamed() throws Exception {
         createContext();
         try (var worker = open(credentials(Node.Role.WORKER))) {
             good("context update prod --host tcp://127.0.0.1:" + worker.port());
@@ -300,15 +300,15 @@ class TcpHostTest {
                 .startsWith("cannot connect to tcp://127.0.0.1:" + gone
                         + ": connection refused. Check that the node is a manager");
         try (var other = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
-            Thread.ofVirtual().start(() -> answerInPlainText(other));
+            Thread.ofVirtual().start(() -> respondInPlainText(other));
             good("context update prod --host tcp://127.0.0.1:" + other.getLocalPort());
             assertThat(run("--context prod ls").err()).startsWith("the server does not speak TLS");
         }
-        var stranger = Authority.create(Instant.now());
+        var unknown = Authority.create(Instant.now());
         var request = SigningRequest.create();
-        var chain = stranger.issue(
+        var chain = unknown.issue(
                 request.encoded(), MANAGER, Node.Role.MANAGER, new ClusterId("other"), LIMIT, Instant.now());
-        var foreign = stranger.trust(Trust.CERTIFICATE_LIFE).root();
+        var foreign = unknown.trust(Trust.CERTIFICATE_LIFE).root();
         try (var theirs = open(NodeCredentials.of(request.certified(chain), foreign))) {
             good("context update prod --host tcp://127.0.0.1:" + theirs.port());
             assertThat(run("--context prod ls").err())
@@ -316,7 +316,7 @@ class TcpHostTest {
         }
     }
 
-    private static void answerInPlainText(ServerSocket server) {
+    private static void respondInPlainText(ServerSocket server) {
         while (true) {
             try (var caller = server.accept()) {
                 caller.getOutputStream().write("HTTP/1.1 400 Bad Request\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
@@ -349,7 +349,7 @@ class TcpHostTest {
 
     /** The key is generated only once, and the response that first carried it may have been lost. */
     @Test
-    void whoeverAsksAgainForALockHearsItsKey() {
+    void aClientThatRequestsALockAgainReceivesItsKey() {
         var channel = local();
         try {
             var control = ControlGrpc.newBlockingStub((io.grpc.Channel) channel);

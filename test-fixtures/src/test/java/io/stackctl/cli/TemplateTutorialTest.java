@@ -17,13 +17,13 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests templated configs and secrets, from the command line to the files in the container. */
 class TemplateTutorialTest {
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     private ProcessCluster cluster;
 
     @BeforeEach
     void start() throws Exception {
-        cluster = new ProcessCluster(folder);
+        cluster = new ProcessCluster(directory);
         cluster.engine().addImage("app:1");
     }
 
@@ -39,7 +39,7 @@ class TemplateTutorialTest {
     }
 
     private String write(String name, String text) throws IOException {
-        return Files.writeString(folder.resolve(name), text).toString();
+        return Files.writeString(directory.resolve(name), text).toString();
     }
 
     /** Returns the files mounted into the service's only task, by path. */
@@ -53,7 +53,7 @@ class TemplateTutorialTest {
     }
 
     @Test
-    void aConfigAndASecretAreMadeAsTemplatesAndEachTaskFindsThemFilledIn() throws Exception {
+    void aConfigAndASecretAreCreatedAsTemplatesAndEachTaskFindsThemFilledIn() throws Exception {
         var site = write("site", "{{.Service.Name}}.{{.Task.Slot}} {{env \"LEVEL\"}} {{secret \"url\"}}");
         var url = write("url", "db://{{.Service.Name}}");
         good("config create --template-driver golang site " + site);
@@ -76,7 +76,7 @@ class TemplateTutorialTest {
     }
 
     @Test
-    void aStackSaysInItsFileWhichConfigsAreTemplates() throws Exception {
+    void aStackSpecifiesInItsFileWhichConfigsAreTemplates() throws Exception {
         write("site", "{{.Service.Name}} as {{secret \"password\"}}");
         write("password", "s3cret");
         var file = write("compose.yml", """

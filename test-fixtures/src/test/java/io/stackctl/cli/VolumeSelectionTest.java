@@ -18,14 +18,14 @@ class VolumeSelectionTest {
     private static final Map<String, String> OF_SHOP = Map.of("com.docker.stack.namespace", "shop");
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
-    private final FakeVolumes volumes = new FakeVolumes(() -> folder);
+    private final FakeVolumes volumes = new FakeVolumes(() -> directory);
     private ProcessCluster cluster;
 
     @BeforeEach
     void start() throws Exception {
-        cluster = new ProcessCluster(folder);
+        cluster = new ProcessCluster(directory);
         cluster.engine().addImage("alpine:latest");
         cluster.engine().useVolumes(volumes);
         cluster.upgradeAgent();
@@ -73,7 +73,7 @@ class VolumeSelectionTest {
     @Test
     void aGlobalServicesExternalVolumeIsKeptAndItsRecordGoesWithIt() throws IOException {
         volumes.create("shop_data", OF_SHOP);
-        var file = Files.writeString(folder.resolve("shop.yml"), """
+        var file = Files.writeString(directory.resolve("shop.yml"), """
                 services:
                   db: {image: alpine, volumes: [shop_data:/data], deploy: {mode: global, update_config: {monitor: 1ms}}}
                 volumes: {shop_data: {external: true}}
@@ -88,7 +88,7 @@ class VolumeSelectionTest {
     }
 
     @Test
-    void aTemplateDoesNotMakeAnExternalVolumeTheStacks() throws IOException {
+    void aTemplateDoesNotGiveTheStackAnExternalVolume() throws IOException {
         volumes.create("shop_db-1", OF_SHOP);
         volumes.create("archive", Map.of());
         deploy(
@@ -117,7 +117,7 @@ class VolumeSelectionTest {
     @Test
     void aMoveWarnsIfConstraintsExcludeTheTarget() throws IOException {
         volumes.create("shop_data", OF_SHOP);
-        var file = Files.writeString(folder.resolve("shop.yml"), """
+        var file = Files.writeString(directory.resolve("shop.yml"), """
                 services:
                   db:
                     image: alpine
@@ -132,7 +132,7 @@ class VolumeSelectionTest {
     }
 
     private void deploy(String stack, String mounts, String definitions) throws IOException {
-        var file = Files.writeString(folder.resolve(stack + ".yml"), """
+        var file = Files.writeString(directory.resolve(stack + ".yml"), """
                 services:
                   db: {image: alpine, volumes: %s, deploy: {update_config: {monitor: 1ms}}}
                 volumes: %s

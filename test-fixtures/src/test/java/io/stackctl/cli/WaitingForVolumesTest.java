@@ -31,16 +31,16 @@ class WaitingForVolumesTest {
             """;
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     private ProcessCluster cluster;
     private String file = "";
 
     @BeforeEach
     void start() throws Exception {
-        cluster = new ProcessCluster(folder);
+        cluster = new ProcessCluster(directory);
         cluster.engine().addImage("alpine:latest");
-        file = Files.writeString(folder.resolve("shop.yml"), FILE).toString();
+        file = Files.writeString(directory.resolve("shop.yml"), FILE).toString();
     }
 
     @AfterEach

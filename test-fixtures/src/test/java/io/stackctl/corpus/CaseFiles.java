@@ -11,16 +11,16 @@ import java.util.Optional;
 final class CaseFiles implements Files {
     private static final String ROOT = "/CASEROOT/p1/p2/p3";
 
-    private final Optional<Path> folder;
+    private final Optional<Path> directory;
     private final Map<String, String> texts;
 
-    private CaseFiles(Optional<Path> folder, Map<String, String> texts) {
-        this.folder = folder;
+    private CaseFiles(Optional<Path> directory, Map<String, String> texts) {
+        this.directory = directory;
         this.texts = texts;
     }
 
-    static CaseFiles in(Path folder) {
-        return new CaseFiles(Optional.of(folder), Map.of());
+    static CaseFiles in(Path directory) {
+        return new CaseFiles(Optional.of(directory), Map.of());
     }
 
     static CaseFiles of(Map<String, String> texts) {
@@ -47,7 +47,7 @@ final class CaseFiles implements Files {
         if (text != null) {
             return new Content.Found(text.getBytes(StandardCharsets.UTF_8));
         }
-        Optional<Path> file = folder.map(path -> path.resolve(name)).filter(java.nio.file.Files::exists);
+        Optional<Path> file = directory.map(path -> path.resolve(name)).filter(java.nio.file.Files::exists);
         if (file.isEmpty()) {
             return new Content.Failed("no such file or directory");
         }

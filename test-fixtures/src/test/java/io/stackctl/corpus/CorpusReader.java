@@ -31,11 +31,11 @@ final class CorpusReader {
         try {
             CorpusReader reader = new CorpusReader(corpus);
             List<CorpusCase> cases = new ArrayList<>();
-            for (Path folder : folders(corpus.resolve("cases"))) {
-                reader.folderCases(folder, cases);
+            for (Path directory : directories(corpus.resolve("cases"))) {
+                reader.directoryCases(directory, cases);
             }
-            for (Path folder : folders(corpus.resolve("cases-bad"))) {
-                reader.folderCases(folder, cases);
+            for (Path directory : directories(corpus.resolve("cases-bad"))) {
+                reader.directoryCases(directory, cases);
             }
             try (Stream<String> lines = Files.lines(corpus.resolve("tables/cases.jsonl"))) {
                 lines.map(JSON::readTree).map(CorpusReader::tableCase).forEach(cases::add);
@@ -46,39 +46,39 @@ final class CorpusReader {
         }
     }
 
-    private static List<Path> folders(Path parent) throws IOException {
-        try (Stream<Path> folders = Files.list(parent)) {
-            return folders.filter(Files::isDirectory).sorted().toList();
+    private static List<Path> directories(Path parent) throws IOException {
+        try (Stream<Path> directories = Files.list(parent)) {
+            return directories.filter(Files::isDirectory).sorted().toList();
         }
     }
 
-    private void folderCases(Path folder, List<CorpusCase> cases) throws IOException {
-        String id = folder.getFileName().toString();
+    private void directoryCases(Path directory, List<CorpusCase> cases) throws IOException {
+        String id = directory.getFileName().toString();
         List<String> arguments = Stream.of(
-                        Files.readString(folder.resolve("args")).strip().split("\\s+"))
+                        Files.readString(directory.resolve("args")).strip().split("\\s+"))
                 .filter(argument -> !argument.isEmpty() && !argument.equals("-c"))
                 .toList();
-        Map<String, String> variables = variables(folder.resolve("env"));
-        boolean hostile = folder.startsWith(corpus.resolve("cases-bad"));
-        cases.add(folderCase(id, folder, arguments, hostile ? variables : Map.of(), ""));
+        Map<String, String> variables = variables(directory.resolve("env"));
+        boolean hostile = directory.startsWith(corpus.resolve("cases-bad"));
+        cases.add(directoryCase(id, directory, arguments, hostile ? variables : Map.of(), ""));
         if (!variables.isEmpty() && !hostile) {
-            cases.add(folderCase(id + "+env", folder, arguments, variables, "-env"));
+            cases.add(directoryCase(id + "+env", directory, arguments, variables, "-env"));
         }
     }
 
-    private static CorpusCase folderCase(
-            String id, Path folder, List<String> names, Map<String, String> variables, String suffix)
+    private static CorpusCase directoryCase(
+            String id, Path directory, List<String> names, Map<String, String> variables, String suffix)
             throws IOException {
-        Path expected = folder.resolve("expect" + suffix + ".yml");
-        Path sent = folder.resolve("deploy" + suffix + ".json");
-        boolean failed = Files.exists(folder.resolve("deploy" + suffix + ".err")) && !Files.exists(sent);
+        Path expected = directory.resolve("expect" + suffix + ".yml");
+        Path sent = directory.resolve("deploy" + suffix + ".json");
+        boolean failed = Files.exists(directory.resolve("deploy" + suffix + ".err")) && !Files.exists(sent);
         Optional<CorpusCase.Deploy> deploy = Files.exists(sent)
                 ? Optional.of(new CorpusCase.Deploy(Optional.of(JSON.readTree(sent))))
                 : failed ? Optional.of(new CorpusCase.Deploy(Optional.empty())) : Optional.empty();
         return new CorpusCase(
                 id,
                 names,
-                CaseFiles.in(folder),
+                CaseFiles.in(directory),
                 Environment.of(variables),
                 true,
                 Files.exists(expected) ? Optional.of(Files.readString(expected)) : Optional.empty(),

@@ -24,7 +24,7 @@ class CorpusTest {
     private static final String OWN = "own-config";
 
     @Test
-    void configPrintsWhatThePeerPrints() throws IOException {
+    void configPrintsWhatDockerPrints() throws IOException {
         compare(Set.of("config"), "config --compat", cases(), ConfigCheck::asPeer);
     }
 
@@ -34,14 +34,14 @@ class CorpusTest {
     }
 
     @Test
-    void aDeployMeansWhatThePeerSends() throws IOException {
+    void aDeployMeansWhatDockerSends() throws IOException {
         List<CorpusCase> recorded =
                 cases().stream().filter(one -> one.deploy().isPresent()).toList();
         compare(Set.of("deploy"), "deploy", recorded, StackCheck::check);
     }
 
     @Test
-    void convertPrintsTheRequestsThatThePeerSends() throws IOException {
+    void convertPrintsTheRequestsThatDockerSends() throws IOException {
         List<CorpusCase> recorded =
                 cases().stream().filter(one -> one.deploy().isPresent()).toList();
         compare(Set.of("convert"), "convert --compat", recorded, RequestCheck::check);

@@ -27,7 +27,7 @@ class ExportTest {
     private static final Set<String> PREDEFINED = Set.of("bridge", "default", "host", "none");
 
     @Test
-    void anExportedFileMeansTheStackThatItCameFromToUsAndCanBeReadByThePeer() {
+    void anExportedFileMeansTheStackThatItCameFromToUsAndCanBeReadByDocker() {
         var failing = new ArrayList<String>();
         int same = 0;
         int warned = 0;

@@ -165,7 +165,7 @@ class ReturnedSpecTest {
     }
 
     @Test
-    void whatNobodyChoseIsSentWhereItIsAskedFor() {
+    void whatNoUserChoseIsSentWhereItIsRequested() {
         var service = NewService.of("web", "nginx");
         var fields = List.of("UpdateConfig", "RollbackConfig", "RestartPolicy", "StopGracePeriod");
         assertThat(sent(service, DefaultValues.SHOWN)).contains(fields);

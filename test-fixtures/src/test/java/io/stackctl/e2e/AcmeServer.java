@@ -18,9 +18,9 @@ record AcmeServer(Path certificate, Path root) {
     static final String DIRECTORY = "https://" + Fabric.OUTSIDE + ":14000/dir";
 
     /** {@code address} is where the server sends its challenges, whatever the domain. */
-    static AcmeServer start(Fabric fabric, Path folder, String address) throws IOException {
-        var server = new AcmeServer(folder.resolve("pebble.pem"), folder.resolve("root.pem"));
-        var key = folder.resolve("pebble.key");
+    static AcmeServer start(Fabric fabric, Path directory, String address) throws IOException {
+        var server = new AcmeServer(directory.resolve("pebble.pem"), directory.resolve("root.pem"));
+        var key = directory.resolve("pebble.key");
         Commands.require(List.of(
                 Commands.path("openssl", "openssl"),
                 "req",
@@ -41,7 +41,7 @@ record AcmeServer(Path certificate, Path root) {
                 "-out",
                 server.certificate.toString()));
         var config = Files.writeString(
-                folder.resolve("pebble.json"), """
+                directory.resolve("pebble.json"), """
                 {"pebble": {"listenAddress": "%s:14000", "managementListenAddress": "%1$s:15000",
                             "certificate": "%s", "privateKey": "%s", "httpPort": 80, "tlsPort": 443}}
                 """.formatted(Fabric.OUTSIDE, server.certificate, key));

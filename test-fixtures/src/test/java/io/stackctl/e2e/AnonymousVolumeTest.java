@@ -42,7 +42,7 @@ class AnonymousVolumeTest {
 
             // The first deploy as a project fails, and rolls back to the spec of the plain stack.
             var failed =
-                    node.ask("deploy", "--project", "--on-failure", "rollback", "-c", file(node, 2, "fail"), "demo");
+                    node.query("deploy", "--project", "--on-failure", "rollback", "-c", file(node, 2, "fail"), "demo");
             assertThat(failed.code()).as(failed.all()).isEqualTo(3);
             assertThat(rows(node)).isEqualTo("1 a");
             shell(node, "echo 2 >> /var/lib/.db/rows");
@@ -59,7 +59,7 @@ class AnonymousVolumeTest {
             Await.until(
                     "the task is replaced",
                     Duration.ofSeconds(60),
-                    () -> node.ask("exec", "demo_db", "true").code() == 0);
+                    () -> node.query("exec", "demo_db", "true").code() == 0);
             assertThat(rows(node)).isEqualTo("1 2 a");
             assertThat(good(node, "run", "demo_db", "find", "/store", "/var/lib/.db"))
                     .doesNotContain("rows");
@@ -107,7 +107,7 @@ class AnonymousVolumeTest {
     }
 
     private static String good(Installation node, String... arguments) {
-        var ended = node.ask(arguments);
+        var ended = node.query(arguments);
         assertThat(ended.code()).as(ended.all()).isZero();
         return ended.output() + ended.errors();
     }

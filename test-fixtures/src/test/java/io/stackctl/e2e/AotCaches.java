@@ -67,8 +67,8 @@ final class AotCaches {
         return cache.isFile() && notNewer(target, cache) && notNewer(target.resolve("lib"), cache);
     }
 
-    private static boolean notNewer(Path folder, File cache) throws IOException {
-        try (var files = Files.newDirectoryStream(folder, "*.jar")) {
+    private static boolean notNewer(Path directory, File cache) throws IOException {
+        try (var files = Files.newDirectoryStream(directory, "*.jar")) {
             for (var jar : files) {
                 if (jar.toFile().lastModified() > cache.lastModified()) {
                     return false;

@@ -20,16 +20,16 @@ import tools.jackson.databind.JsonNode;
 @Tag("cluster")
 class ApiReadsTest {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private LocalDaemon daemon;
     private ApiSocket api;
 
     @BeforeEach
     void start() {
-        daemon = new LocalDaemon(folder, "m");
+        daemon = new LocalDaemon(directory, "m");
         daemon.init();
-        api = new ApiSocket(folder.resolve("m/run/docker.sock"));
+        api = new ApiSocket(directory.resolve("m/run/docker.sock"));
     }
 
     @AfterEach
@@ -39,16 +39,16 @@ class ApiReadsTest {
 
     /** JSON in this class is written with single quotes. */
     private JsonNode post(String target, String json) throws IOException {
-        var answer = api.post(target, ApiSocket.JSON.readTree(json.replace('\'', '"')));
-        assertThat(answer.status()).as(answer.body().toString()).isLessThan(300);
-        return answer.body();
+        var response = api.post(target, ApiSocket.JSON.readTree(json.replace('\'', '"')));
+        assertThat(response.status()).as(response.body().toString()).isLessThan(300);
+        return response.body();
     }
 
     private static String filtered(String path, String filters) {
         return path + "?filters=" + URLEncoder.encode(filters.replace('\'', '"'), StandardCharsets.UTF_8);
     }
 
-    private ApiSocket.Answer get(String target) {
+    private ApiSocket.Response get(String target) {
         try {
             return api.get(target);
         } catch (IOException e) {
@@ -57,9 +57,9 @@ class ApiReadsTest {
     }
 
     private List<JsonNode> list(String path, String filters) {
-        var answer = get(filtered(path, filters));
-        assertThat(answer.status()).as(answer.body().toString()).isEqualTo(200);
-        return answer.body().valueStream().toList();
+        var response = get(filtered(path, filters));
+        assertThat(response.status()).as(response.body().toString()).isEqualTo(200);
+        return response.body().valueStream().toList();
     }
 
     private List<String> names(String path, String filters) {
@@ -142,7 +142,7 @@ class ApiReadsTest {
         createObjects();
         daemon.good("service", "update", "--detach", "--network-rm", "front", "web");
         Await.until("the network is deleted", LocalDaemon.LIMIT, () -> {
-            daemon.ask("network", "rm", "front");
+            daemon.query("network", "rm", "front");
             return get("/tasks").body().findValues("Network").stream().noneMatch(network -> network.has("Spec"));
         });
         assertThat(get("/tasks").body().findValues("Addresses"))

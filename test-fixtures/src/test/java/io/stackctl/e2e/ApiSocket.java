@@ -19,37 +19,38 @@ record ApiSocket(Path socket) {
     private static final Pattern STATUS = Pattern.compile("HTTP/1\\.[01] (\\d{3}) .*");
 
     /** A response. {@code body} is a missing node if it is not JSON. */
-    record Answer(int status, JsonNode body) {}
+    record Response(int status, JsonNode body) {}
 
-    Answer get(String target) throws IOException {
-        return ask("GET " + target, "");
+    Response get(String target) throws IOException {
+        return query("GET " + target, "");
     }
 
-    Answer post(String target, JsonNode body) throws IOException {
+    Response post(String target, JsonNode body) throws IOException {
         var text = body.toString();
         var length = text.getBytes(StandardCharsets.UTF_8).length;
-        return ask("POST " + target, "Content-Type: application/json\r\nContent-Length: " + length + "\r\n\r\n" + text);
+        return query(
+                "POST " + target, "Content-Type: application/json\r\nContent-Length: " + length + "\r\n\r\n" + text);
     }
 
     /** {@code rest} holds the remaining headers and the body. */
-    private Answer ask(String what, String rest) throws IOException {
+    private Response query(String what, String rest) throws IOException {
         try (var channel = SocketChannel.open(StandardProtocolFamily.UNIX)) {
             channel.connect(UnixDomainSocketAddress.of(socket));
             // HTTP/1.0 avoids a chunked response.
             var request =
                     what + " HTTP/1.0\r\nHost: docker\r\nConnection: close\r\n" + (rest.isEmpty() ? "\r\n" : rest);
             channel.write(ByteBuffer.wrap(request.getBytes(StandardCharsets.UTF_8)));
-            var answer = new String(Channels.newInputStream(channel).readAllBytes(), StandardCharsets.UTF_8);
-            var status = STATUS.matcher(answer.lines().findFirst().orElse(""));
+            var response = new String(Channels.newInputStream(channel).readAllBytes(), StandardCharsets.UTF_8);
+            var status = STATUS.matcher(response.lines().findFirst().orElse(""));
             if (!status.matches()) {
-                throw new IOException("no response to " + what + ": " + answer);
+                throw new IOException("no response to " + what + ": " + response);
             }
-            int end = answer.indexOf("\r\n\r\n");
-            var head = answer.substring(0, end);
-            return new Answer(
+            int end = response.indexOf("\r\n\r\n");
+            var head = response.substring(0, end);
+            return new Response(
                     Integer.parseInt(status.group(1)),
                     head.contains("application/json") && !head.contains("chunked")
-                            ? JSON.readTree(answer.substring(end))
+                            ? JSON.readTree(response.substring(end))
                             : MissingNode.getInstance());
         }
     }

@@ -50,13 +50,13 @@ class AttachableNetworkTest {
     }
 
     /** Sends an HTTP request from a container to the named server and returns the response. */
-    private static String ask(Member member, String container, String name) {
+    private static String query(Member member, String container, String name) {
         var line = "printf 'GET / HTTP/1.0\\r\\n\\r\\n' | nc -w 3 " + name + " 80 2>&1 | tail -n 1";
         return docker(member, "exec", container, "sh", "-c", line);
     }
 
     @Test
-    void aPlainContainerJoinsOnAnyMachineAndFindsTasksAndIsFoundByThem() {
+    void aPlainContainerJoinsOnAnyHostAndFindsTasksAndIsFoundByThem() {
         try (var cluster = LabCluster.found(Lab.start(2), 1)) {
             var first = cluster.member(1);
             var second = cluster.member(2);
@@ -86,19 +86,19 @@ class AttachableNetworkTest {
                 Await.until(
                         container + " finds the service",
                         LabCluster.LIMIT,
-                        () -> ask(second, container, "web").equals(task.substring(0, 12)));
+                        () -> query(second, container, "web").equals(task.substring(0, 12)));
             }
             var visitor = docker(second, "inspect", "--format", "{{.Config.Hostname}}", "visitor");
             Await.until(
                     "a task finds the container",
                     LabCluster.LIMIT,
-                    () -> ask(first, task, "visitor").equals(visitor));
+                    () -> query(first, task, "visitor").equals(visitor));
 
             docker(second, "rm", "-f", "visitor", "guest");
             Await.until(
                     "the container's name no longer resolves",
                     LabCluster.LIMIT,
-                    () -> ask(first, task, "visitor").contains("bad address"));
+                    () -> query(first, task, "visitor").contains("bad address"));
             first.good("rm", "demo");
             first.good("network", "rm", NETWORK);
             Await.until(

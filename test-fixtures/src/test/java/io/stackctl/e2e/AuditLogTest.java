@@ -24,13 +24,13 @@ class AuditLogTest {
                 var manager = Installation.founded(root, "unix://" + root.resolve("no-engine.sock"))) {
             var rule = "swarm trust add hub --provider github --repository-id 42 --role deploy --stack shop --issuer "
                     + issuer.url();
-            assertThat(manager.ask(rule.split(" ", -1)).all()).startsWith("exit code 0");
+            assertThat(manager.query(rule.split(" ", -1)).all()).startsWith("exit code 0");
             var job = new HashMap<>(issuer.githubRunner(Map.of()));
             job.put("STACKCTL_CONFIG", root.resolve("config").toString());
             job.put("STACKCTL_HOST", "tcp://" + manager.address());
             job.put(
                     "STACKCTL_CA_DIGEST",
-                    manager.ask("swarm", "ca", "--digest").output().strip());
+                    manager.query("swarm", "ca", "--digest").output().strip());
             job.put("STACKCTL_CERTIFICATE", root.resolve("job.pem").toString());
             var plain = manager.write("plain.yml", "services: {web: {image: 'app:1'}}")
                     .toString();
@@ -58,7 +58,7 @@ class AuditLogTest {
                             "hub\\+1001 was refused: plan shop: .*does not permit.*shop_web.volumes \\(bind\\)")
                     .doesNotContain("eyJ", "hunter2");
 
-            manager.ask("doctor");
+            manager.query("doctor");
             assertThat(manager.daemonLog())
                     .content()
                     .contains("called NodeProbes/ProbeHosts")

@@ -29,7 +29,7 @@ class BoundDirectoriesTest {
     }
 
     private static String succeed(Installation node, String... arguments) {
-        var ended = node.ask(arguments);
+        var ended = node.query(arguments);
         assertThat(ended.code()).as(ended.all()).isZero();
         return ended.output();
     }

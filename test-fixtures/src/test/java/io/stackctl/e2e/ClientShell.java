@@ -16,7 +16,7 @@ record ClientShell(Path home, Map<String, String> environment) {
     private static final int LIMIT_SECONDS = 180;
 
     static ClientShell of(Host host, Map<String, String> moreVariables) throws IOException {
-        var home = host.folder().resolve("home");
+        var home = host.directory().resolve("home");
         var plugins = Files.createDirectories(home.resolve(".docker/cli-plugins"));
         Files.createSymbolicLink(plugins.resolve("docker-compose"), ClientPrograms.compose());
         Files.createSymbolicLink(plugins.resolve("docker-buildx"), ClientPrograms.buildx());

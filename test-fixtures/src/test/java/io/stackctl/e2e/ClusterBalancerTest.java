@@ -68,12 +68,12 @@ class ClusterBalancerTest {
                 return servers.size() == 3
                         && servers.stream().allMatch(columns -> columns[17].equals("UP") && columns[36].equals("L4OK"));
             });
-            var answers = cluster.lab().fabric().outside("""
+            var responses = cluster.lab().fabric().outside("""
                     for i in $(seq 12); do %s wget -q -O - http://%s/; done
                     """.formatted(
                             Commands.path("busybox", "busybox-static"), Fabric.OUTSIDE));
-            assertThat(answers).hasSize(12);
-            assertThat(answers.stream().distinct()).hasSize(2);
+            assertThat(responses).hasSize(12);
+            assertThat(responses.stream().distinct()).hasSize(2);
             assertThat(servers()).allMatch(columns -> columns[13].equals("0") && columns[14].equals("0"));
         } finally {
             process.destroyForcibly();

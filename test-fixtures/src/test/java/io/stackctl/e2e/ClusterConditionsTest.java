@@ -135,7 +135,7 @@ class ClusterConditionsTest {
     }
 
     private static Path data(Host host) {
-        return host.folder().resolve("data");
+        return host.directory().resolve("data");
     }
 
     private static void fill(Member member) {

@@ -41,15 +41,15 @@ final class ClusterConnectivity {
         this.cluster = cluster;
     }
 
-    void deploy(Member asked) {
-        place(asked);
-        await(asked);
+    void deploy(Member requested) {
+        place(requested);
+        await(requested);
     }
 
     /** Deploys without requiring connectivity between the nodes. */
-    void place(Member asked) {
+    void place(Member requested) {
         cluster.deployed(
-                asked,
+                requested,
                 "demo",
                 STACK.replace("IMAGE", TestImages.ECHO)
                         .replace(
@@ -60,25 +60,26 @@ final class ClusterConnectivity {
     }
 
     /** Waits until, in the recent client output, every path reached a running task and every task was reached. */
-    void await(Member asked) {
+    void await(Member requested) {
         var begun = Instant.now();
-        var ways = cluster.members().stream()
+        var paths = cluster.members().stream()
                 .map(member -> member.host().address() + ":8080")
                 .collect(Collectors.toCollection(TreeSet::new));
-        ways.add("web:80");
+        paths.add("web:80");
         Await.until("every name and port routes to running tasks", LabCluster.LIMIT, () -> {
             var running = running();
             var last = Instant.now().minus(LAST);
             var since = last.isAfter(begun) ? last : begun;
-            var said = asked.run("service", "logs", "--raw", "--since", since.toString(), "demo_client")
+            var output = requested
+                    .run("service", "logs", "--raw", "--since", since.toString(), "demo_client")
                     .out()
                     .lines()
                     .map(line -> line.split(" ", -1))
                     .toList();
             return running.size() == 3
-                    && said.stream().allMatch(words -> words.length == 2 && running.contains(words[1]))
-                    && said.stream().map(words -> words[0]).toList().containsAll(ways)
-                    && said.stream().map(words -> words[1]).toList().containsAll(running);
+                    && output.stream().allMatch(words -> words.length == 2 && running.contains(words[1]))
+                    && output.stream().map(words -> words[0]).toList().containsAll(paths)
+                    && output.stream().map(words -> words[1]).toList().containsAll(running);
         });
     }
 

@@ -79,7 +79,7 @@ networks:
 """.formatted(IMAGE, TestImages.ECHO, internal));
 
         assertThat(LabTask.of(manager, "web_proxy")
-                        .ask("proxy/app?", "proxy/tasks.app?", "proxy/backend?", "proxy/app.web_default?"))
+                        .query("proxy/app?", "proxy/tasks.app?", "proxy/backend?", "proxy/app.web_default?"))
                 .hasSize(4)
                 .containsOnly("backend");
     }
@@ -162,22 +162,22 @@ services:
                 () -> manager.tasksRunning().size() == 3
                         && cluster.member(2).tasksRunning().size() == 1);
         var own = LabTask.of(manager, "shop_client");
-        var stranger = LabTask.of(manager, "blog_client");
+        var unknown = LabTask.of(manager, "blog_client");
         var local = LabTask.of(manager, "shop_db");
 
         Await.until(
                 "the stack reaches both",
                 LabCluster.LIMIT,
-                () -> own.ask("db", "db").containsAll(List.of("db-host1", "db-host2")));
-        assertThat(stranger.ask("db", "tasks.db", "db-host2", manager.host().address() + ":8080"))
+                () -> own.query("db", "db").containsAll(List.of("db-host1", "db-host2")));
+        assertThat(unknown.query("db", "tasks.db", "db-host2", manager.host().address() + ":8080"))
                 .containsOnly(LabTask.NOBODY);
 
         LabTask.of(cluster.member(2), "shop_db").run("touch /tmp/well");
         Await.until(
                 "others reach the healthy one",
                 LabCluster.LIMIT,
-                () -> stranger.ask("db").contains("db-host2"));
-        assertThat(own.ask("db", "db", "tasks.db")).containsOnly("db-host2");
+                () -> unknown.query("db").contains("db-host2"));
+        assertThat(own.query("db", "db", "tasks.db")).containsOnly("db-host2");
         assertThat(new DnsQueries(local).addresses("tasks.db")).hasSize(2).containsAll(local.addresses());
     }
 }

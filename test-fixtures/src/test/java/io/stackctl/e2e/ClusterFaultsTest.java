@@ -35,11 +35,11 @@ class ClusterFaultsTest {
     }
 
     /** Waits until a manager reports that status for the node. */
-    private void awaitStatus(Member asked, Member node, String status) {
+    private void awaitStatus(Member requested, Member node, String status) {
         Await.until(
                 node.name() + " is " + status,
                 LIMIT,
-                () -> cluster.nodes(asked).values().stream()
+                () -> cluster.nodes(requested).values().stream()
                         .anyMatch(line ->
                                 line.name().equals(node.name()) && line.status().equals(status)));
     }
@@ -48,10 +48,10 @@ class ClusterFaultsTest {
      * Checks for longer than the 5 s after which a silent node is marked down. A refused connection shows that the host
      * is up.
      */
-    private void assertStays(Member asked, Member node, String status) {
+    private void assertStays(Member requested, Member node, String status) {
         var end = System.nanoTime() + LONGER_THAN_DOWN_TIME.toNanos();
         Await.closely("the observation period is over", LIMIT, () -> {
-            assertThat(cluster.nodes(asked).values())
+            assertThat(cluster.nodes(requested).values())
                     .filteredOn(line -> line.name().equals(node.name()))
                     .allSatisfy(line -> assertThat(line.status()).isEqualTo(status));
             return System.nanoTime() - end > 0;
@@ -59,9 +59,9 @@ class ClusterFaultsTest {
     }
 
     /** Waits until every task of the demo stack and of the given stacks runs exactly once. */
-    private void awaitTruth(Member asked, String... stacks) {
-        Stream.concat(Stream.of("demo"), Stream.of(stacks)).forEach(stack -> cluster.awaitRunning(asked, stack, 5));
-        cluster.awaitTruth(asked);
+    private void awaitTruth(Member requested, String... stacks) {
+        Stream.concat(Stream.of("demo"), Stream.of(stacks)).forEach(stack -> cluster.awaitRunning(requested, stack, 5));
+        cluster.awaitTruth(requested);
     }
 
     @Test
@@ -96,14 +96,14 @@ class ClusterFaultsTest {
         var before = cluster.containers();
         worker.host().engine().kill();
         worker.host().engine().start();
-        worker.host().engine().awaitAnswer();
+        worker.host().engine().awaitResponse();
         awaitTruth(cluster.leader());
         assertThat(cluster.containers()).isEqualTo(before);
     }
 
     /** With live-restore the containers are unaffected, and the managers report the engine failure. */
     @Test
-    void containersThatOutliveTheirEngineStayWhereTheyAreAndSaySo() {
+    void containersThatOutliveTheirEngineStayWhereTheyAreAndReportIt() {
         var leader = cluster.leader();
         var worker = cluster.member(5);
         var before = cluster.containers();
@@ -115,7 +115,7 @@ class ClusterFaultsTest {
             return System.nanoTime() - end > 0;
         });
         worker.host().engine().start();
-        worker.host().engine().awaitAnswer();
+        worker.host().engine().awaitResponse();
         awaitTruth(leader);
         assertThat(cluster.containers()).isEqualTo(before);
     }
@@ -138,18 +138,18 @@ class ClusterFaultsTest {
                 .start(
                         List.of("/bin/sh", "-c", "kill -9 " + processes + "; sleep 5"),
                         Map.of(),
-                        worker.host().folder().resolve("kill.log"));
+                        worker.host().directory().resolve("kill.log"));
         Await.until("ps no longer shows the task as running", LIMIT, () -> onHost5(leader, "Unknown (engine down)"));
         cluster.awaitRunning(leader, "demo", 5);
         assertThat(cluster.runningByHost(leader, "demo").keySet()).doesNotContain("host5");
 
         engine.start();
-        engine.awaitAnswer();
+        engine.awaitResponse();
         awaitTruth(leader);
     }
 
-    private boolean onHost5(Member asked, String words) {
-        return cluster.tasks(asked, "demo").stream()
+    private boolean onHost5(Member requested, String words) {
+        return cluster.tasks(requested, "demo").stream()
                 .anyMatch(task -> task.node().equals("host5") && (task.current() + task.error()).contains(words));
     }
 
@@ -186,7 +186,7 @@ class ClusterFaultsTest {
     }
 
     @Test
-    void aLeaderThatHearsAndIsNotHeardDoesNotHoldTheOthersUp() {
+    void aLeaderThatCanReceiveButNotSendDoesNotHoldTheOthersUp() {
         var former = cluster.leader();
         var others = cluster.managersBut(former);
         others.forEach(other -> cluster.lab().fabric().cutOneWay(former.host(), other.host()));
@@ -197,7 +197,7 @@ class ClusterFaultsTest {
     }
 
     @Test
-    void withoutOneManagerWritesGoOnAndWithoutTwoOnlyTheContainers() {
+    void withoutOneManagerWritesContinueAndWithoutTwoOnlyTheContainers() {
         var before = cluster.containers();
         var left = cluster.leader();
         var others = cluster.managersBut(left);
@@ -221,12 +221,12 @@ class ClusterFaultsTest {
         assertThat(cluster.containers()).isEqualTo(before);
     }
 
-    private static CliRun create(Member asked, String name) {
-        return asked.runWith("content", "config", "create", name, "-");
+    private static CliRun create(Member requested, String name) {
+        return requested.runWith("content", "config", "create", name, "-");
     }
 
     @Test
-    void allMachinesLosePowerAtOnceAndComeBack() {
+    void allHostsLosePowerAtOnceAndComeBack() {
         cluster.members().forEach(member -> member.host().powerOff());
         cluster.members().forEach(Member::powerOn);
         cluster.members().forEach(Member::awaitDaemon);
@@ -270,7 +270,7 @@ class ClusterFaultsTest {
      * responds at the old address, so the node counts as down in the meantime and its tasks may be rescheduled.
      */
     @Test
-    void aManagerWhoseMachineGotAnotherAddressIsFoundThere() {
+    void aManagerWhoseHostGotAnotherAddressIsFoundThere() {
         var leader = cluster.leader();
         var manager = cluster.managersBut(leader).getFirst();
         manager.daemon().kill();
@@ -287,7 +287,7 @@ class ClusterFaultsTest {
     }
 
     @Test
-    void aMachineThatIsDrainedHandsItsTasksOver() {
+    void aHostThatIsDrainedHandsItsTasksOver() {
         var leader = cluster.leader();
         var worker = cluster.member(5);
         leader.good("node", "update", "--availability", "drain", "--wait", "--timeout", "1m", worker.name());
@@ -297,7 +297,7 @@ class ClusterFaultsTest {
 
     /** Expects one line from each node, and a warning about the unreachable node. */
     @Test
-    void logsOfAllMachinesComeTogetherAndOneThatIsAwayIsNamed() {
+    void logsOfAllHostsComeTogetherAndOneThatIsUnreachableIsNamed() {
         var leader = cluster.leader();
         cluster.deployed(leader, "job", """
                 services:
@@ -324,7 +324,7 @@ class ClusterFaultsTest {
 
     /** The isolated node must stop the task by itself before another node starts the replacement. */
     @Test
-    void aTaskWithALeaseHasEndedOnAMachineThatIsCutOffBeforeItRunsElsewhere() {
+    void aTaskWithALeaseHasEndedOnAHostThatIsCutOffBeforeItRunsElsewhere() {
         var leader = cluster.leader();
         leader.good("node", "update", "--label-add", "pool=a", id(leader, 5));
         cluster.deployed(leader, "single", """
@@ -355,7 +355,7 @@ class ClusterFaultsTest {
         List.of(4, 5).forEach(number -> leader.good("node", "update", "--label-rm", "pool", id(leader, number)));
     }
 
-    private String id(Member asked, int number) {
-        return cluster.node(asked, cluster.member(number)).id();
+    private String id(Member requested, int number) {
+        return cluster.node(requested, cluster.member(number)).id();
     }
 }

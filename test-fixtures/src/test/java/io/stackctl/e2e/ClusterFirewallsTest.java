@@ -23,14 +23,14 @@ class ClusterFirewallsTest {
 
     private LabCluster cluster;
     private Member guarded;
-    private ClusterConnectivity ways;
+    private ClusterConnectivity paths;
 
     @BeforeEach
     void deploy() {
         cluster = LAB.cluster();
         guarded = cluster.member(5);
-        ways = new ClusterConnectivity(cluster);
-        ways.deploy(cluster.member(1));
+        paths = new ClusterConnectivity(cluster);
+        paths.deploy(cluster.member(1));
     }
 
     /** Powering off discards the firewall, so the next test gets a freshly booted host. */
@@ -40,8 +40,8 @@ class ClusterFirewallsTest {
     }
 
     private void run(PackageLayer packages, String lines) throws IOException {
-        var folder = Files.createDirectories(guarded.host().folder().resolve(packages.name()));
-        guarded.host().run(packages.within(folder, lines));
+        var directory = Files.createDirectories(guarded.host().directory().resolve(packages.name()));
+        guarded.host().run(packages.within(directory, lines));
     }
 
     /** Outbound traffic depends on the engine's rules, not on the daemon's. */
@@ -54,12 +54,12 @@ class ClusterFirewallsTest {
                         .formatted(
                                 Commands.path("busybox", "busybox-static"),
                                 port,
-                                guarded.host().folder()));
+                                guarded.host().directory()));
         Await.until(
                 "a task reaches a host outside the cluster",
                 LabCluster.LIMIT,
                 () -> LabTask.of(guarded, "demo_client")
-                        .ask(Fabric.OUTSIDE + ":" + port)
+                        .query(Fabric.OUTSIDE + ":" + port)
                         .contains("outside"));
         assertThat(guarded.log()).content().doesNotContain("node condition firewall", "node condition forwarding");
     }
@@ -68,9 +68,9 @@ class ClusterFirewallsTest {
     void behindUfw() throws IOException {
         var ufw = PackageLayer.with("ufw");
         run(ufw, "ufw allow 2377/tcp\nufw --force enable");
-        ways.await(cluster.member(1));
+        paths.await(cluster.member(1));
         run(ufw, "ufw reload");
-        ways.await(cluster.member(1));
+        paths.await(cluster.member(1));
         awaitOutboundTraffic();
     }
 
@@ -87,11 +87,11 @@ class ClusterFirewallsTest {
                 """);
         guarded.host().engine().kill();
         guarded.host().engine().start();
-        guarded.host().engine().awaitAnswer();
+        guarded.host().engine().awaitResponse();
         run(firewalld, "firewall-cmd --zone=docker --list-interfaces | grep -q br-");
-        ways.await(cluster.member(1));
+        paths.await(cluster.member(1));
         run(firewalld, "firewall-cmd --reload");
-        ways.await(cluster.member(1));
+        paths.await(cluster.member(1));
         awaitOutboundTraffic();
     }
 }

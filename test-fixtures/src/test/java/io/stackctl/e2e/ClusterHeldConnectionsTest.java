@@ -53,9 +53,9 @@ class ClusterHeldConnectionsTest {
     }
 
     @Test
-    void updatesOfASlowReplicaArePausesOnEveryMachineByNameAndByPort() throws IOException {
+    void updatesOfASlowReplicaArePausesOnEveryHostByNameAndByPort() throws IOException {
         cluster.deployed(manager, "demo", stack(0));
-        var said = manager.host().folder().resolve("outside.log");
+        var output = manager.host().directory().resolve("outside.log");
         var hosts = cluster.members().stream()
                 .map(member -> member.host().address())
                 .collect(Collectors.joining(" "));
@@ -64,28 +64,29 @@ class ClusterHeldConnectionsTest {
                 for host in %2$s; do ask "$host" & done
                 wait
                 """.formatted(Commands.path("busybox", "busybox-static"), hosts);
-        var outside = manager.host().start(List.of("/bin/sh", "-c", script), Map.of(), said);
+        var outside = manager.host().start(List.of("/bin/sh", "-c", script), Map.of(), output);
         try {
             for (int version = 1; version <= UPDATES; version++) {
                 cluster.deployed(manager, "demo", stack(version));
-                long before = answers().size();
+                long before = responds().size();
                 Await.until(
                         "the clients get responses again",
                         LabCluster.LIMIT,
-                        () -> answers().size() > before + 10);
+                        () -> responds().size() > before + 10);
             }
-            assertThat(answers()).doesNotContain("failed").hasSizeGreaterThan(UPDATES);
-            var asked = Files.readString(said);
-            assertThat(asked).doesNotContain("failed");
+            assertThat(responds()).doesNotContain("failed").hasSizeGreaterThan(UPDATES);
+            var requested = Files.readString(output);
+            assertThat(requested).doesNotContain("failed");
             cluster.members()
-                    .forEach(member -> assertThat(asked).contains(member.host().address() + " answered"));
+                    .forEach(member ->
+                            assertThat(requested).contains(member.host().address() + " answered"));
         } finally {
             outside.kill();
         }
     }
 
     /** The results that the clients on both nodes logged. */
-    private List<String> answers() {
+    private List<String> responds() {
         return manager.good("logs", "--raw", "demo_client").lines().toList();
     }
 }

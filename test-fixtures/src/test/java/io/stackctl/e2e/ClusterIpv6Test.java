@@ -67,28 +67,30 @@ class ClusterIpv6Test {
     }
 
     @Test
-    void tasksOfAllMachinesReachEachOtherDirectlyByNameAndByServiceAddress() {
-        var asked = cluster.member(2);
-        cluster.deployed(asked, "demo", STACK);
+    void tasksOfAllHostsReachEachOtherDirectlyByNameAndByServiceAddress() {
+        var requested = cluster.member(2);
+        cluster.deployed(requested, "demo", STACK);
         var web = containers();
         assertThat(web).hasSameSizeAs(cluster.members());
-        for (var task : cluster.tasks(asked, "demo")) {
-            awaitAnswers(asked, task, ASK.formatted("tasks.web", 1), web);
-            awaitAnswers(asked, task, ASK.formatted("web", 2 * web.size()), web);
+        for (var task : cluster.tasks(requested, "demo")) {
+            awaitResponses(requested, task, ASK.formatted("tasks.web", 1), web);
+            awaitResponses(requested, task, ASK.formatted("web", 2 * web.size()), web);
         }
         // Newer engines do this when they start.
-        asked.host().run(FORGET_SERVICES);
-        for (var task : cluster.tasks(asked, "demo")) {
-            awaitAnswers(asked, task, ASK.formatted("web", 2 * web.size()), web);
+        requested.host().run(FORGET_SERVICES);
+        for (var task : cluster.tasks(requested, "demo")) {
+            awaitResponses(requested, task, ASK.formatted("web", 2 * web.size()), web);
         }
     }
 
     /** Waits because DNS updates reach the nodes at different times. */
-    private static void awaitAnswers(Member asked, LabCluster.TaskLine task, String script, Set<String> expected) {
+    private static void awaitResponses(
+            Member requested, LabCluster.TaskLine task, String script, Set<String> expected) {
         Await.until(
                 "every task responds to the task on " + task.node(),
                 LabCluster.LIMIT,
-                () -> new TreeSet<>(asked.run("exec", task.id(), "sh", "-c", script)
+                () -> new TreeSet<>(requested
+                                .run("exec", task.id(), "sh", "-c", script)
                                 .out()
                                 .lines()
                                 .toList())
@@ -105,23 +107,24 @@ class ClusterIpv6Test {
     }
 
     @Test
-    void aClientThatComesByIpv6ReachesTheTaskOfTheMachineThatItAsks() {
+    void aClientThatComesByIpv6ReachesTheTaskOfTheHostThatItQueries() {
         cluster.deployed(cluster.member(1), "demo", STACK);
-        awaitAnswer("the task sees the client's own address", "[0-9a-f]{12} fe");
+        awaitResponse("the task sees the client's own address", "[0-9a-f]{12} fe");
     }
 
     @Test
-    void aClientThatComesByIpv6IsLedToATaskOfAnotherMachine() {
+    void aClientThatComesByIpv6IsRoutedToATaskOfAnotherHost() {
         cluster.deployed(cluster.member(1), "demo", ELSEWHERE);
         // Through the proxy, the task would see an IPv4 address.
-        awaitAnswer("the task sees the receiving node's address on the overlay network", "[0-9a-f]{12} [0-9a-f]{1,4}");
+        awaitResponse(
+                "the task sees the receiving node's address on the overlay network", "[0-9a-f]{12} [0-9a-f]{1,4}");
     }
 
     /**
      * Waits for a response from the fourth node to an external client. {@code expected} matches the task and the end of
      * the client address that it sees.
      */
-    private void awaitAnswer(String what, String expected) {
+    private void awaitResponse(String what, String expected) {
         var member = cluster.member(4);
         var busybox = Commands.path("busybox", "busybox-static");
         var fabric = cluster.lab().fabric();

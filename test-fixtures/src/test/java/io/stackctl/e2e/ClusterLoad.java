@@ -26,24 +26,24 @@ final class ClusterLoad implements AutoCloseable {
     private int version = 1;
 
     /**
-     * Deploys the service and starts the load. {@code asked} nodes receive requests on their published port; {@code
-     * asking} nodes run a client container.
+     * Deploys the service and starts the load. {@code requested} nodes receive requests on their published port; {@code
+     * client} nodes run a client container.
      */
-    ClusterLoad(LabCluster cluster, int replicas, List<Member> asked, List<Member> asking) throws IOException {
-        this(cluster, replicas, asked, asking, Load.THREADS);
+    ClusterLoad(LabCluster cluster, int replicas, List<Member> requested, List<Member> client) throws IOException {
+        this(cluster, replicas, requested, client, Load.THREADS);
     }
 
     /** {@code threads} is the number of client threads per network path and request kind. */
-    ClusterLoad(LabCluster cluster, int replicas, List<Member> asked, List<Member> asking, int threads)
+    ClusterLoad(LabCluster cluster, int replicas, List<Member> requested, List<Member> client, int threads)
             throws IOException {
         this.cluster = cluster;
         var root = Files.createDirectories(
-                cluster.lab().hosts().getFirst().folder().resolve("loads"));
-        for (var member : asking) {
+                cluster.lab().hosts().getFirst().directory().resolve("loads"));
+        for (var member : client) {
             inside.put(member, Load.in(root));
         }
         deploy("stop-first", replicas);
-        for (var member : asked) {
+        for (var member : requested) {
             outside.put(
                     member.name(),
                     Load.outside(cluster.lab().fabric(), root, member.host().address(), PORT, Load.ALL));
@@ -149,18 +149,18 @@ final class ClusterLoad implements AutoCloseable {
         return all().values().stream().map(Load::counts).reduce(Load.Counts.NONE, Load.Counts::plus);
     }
 
-    long answered() {
+    long responded() {
         return counts().good();
     }
 
     /** Stops the load and returns the totals. */
     Load.Counts end() throws IOException {
         var counts = Load.Counts.NONE;
-        for (var way : all().entrySet()) {
-            var ended = way.getValue().end();
+        for (var path : all().entrySet()) {
+            var ended = path.getValue().end();
             System.out.printf(
                     "%s: %d answered, %d failed, %d slow%n",
-                    way.getKey(), ended.good(), ended.failed(), ended.slow().size());
+                    path.getKey(), ended.good(), ended.failed(), ended.slow().size());
             counts = counts.plus(ended);
         }
         cluster.leader().good("rm", STACK);

@@ -58,7 +58,7 @@ class ClusterLoadTest {
     }
 
     private static void assertNothingFailed(ClusterLoad load) throws IOException {
-        Await.until(REQUESTS + " requests", Duration.ofMinutes(10), () -> load.answered() >= REQUESTS);
+        Await.until(REQUESTS + " requests", Duration.ofMinutes(10), () -> load.responded() >= REQUESTS);
         assertNothingFailed(load.end());
     }
 
@@ -103,8 +103,8 @@ class ClusterLoadTest {
         try (var load = begin(5)) {
             for (int round = 1; round <= 3; round++) {
                 load.scale(10);
-                long enough = Math.max(MANY, load.answered() + REQUESTS);
-                Await.until("more requests", Duration.ofMinutes(10), () -> load.answered() >= enough);
+                long enough = Math.max(MANY, load.responded() + REQUESTS);
+                Await.until("more requests", Duration.ofMinutes(10), () -> load.responded() >= enough);
                 load.scale(2);
                 load.update("start-first", 10);
             }
@@ -159,7 +159,7 @@ class ClusterLoadTest {
             for (var member : cluster.members()) {
                 member.host().engine().kill();
                 member.host().engine().start();
-                member.host().engine().awaitAnswer();
+                member.host().engine().awaitResponse();
                 cluster.awaitWhole();
             }
             load.update("stop-first", REPLICAS);
@@ -170,7 +170,7 @@ class ClusterLoadTest {
     /** The subset that runs with the regular end-to-end tests. */
     @Test
     @Tag("e2e")
-    void noRequestFailsThroughAnUpdateAndADrainNorOnceAKilledMachineCountsAsLost() throws IOException {
+    void noRequestFailsThroughAnUpdateAndADrainNorOnceAKilledHostCountsAsLost() throws IOException {
         int everywhere = cluster.members().size();
         var killed = cluster.member(5);
         try (var load = new ClusterLoad(
@@ -189,8 +189,8 @@ class ClusterLoadTest {
             load.pause();
             long lost = load.counts().failed();
             load.resume();
-            long answered = load.answered();
-            Await.until("more requests", LabCluster.LIMIT, () -> load.answered() >= answered + SOME);
+            long responded = load.responded();
+            Await.until("more requests", LabCluster.LIMIT, () -> load.responded() >= responded + SOME);
             var counts = load.end();
             assertThat(counts.failed()).as("%s", counts.failures()).isEqualTo(lost);
         }

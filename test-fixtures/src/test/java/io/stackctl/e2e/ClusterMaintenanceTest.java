@@ -33,7 +33,7 @@ class ClusterMaintenanceTest {
 
     /** The tasks of the powered-off node are rescheduled. All others keep running, even when every daemon restarts. */
     @Test
-    void aRootIsRotatedWhileAMachineIsOffAndHoldsOnAllOnceItIsBack() {
+    void aRootIsRotatedWhileAHostIsOffAndHoldsOnAllOnceItIsBack() {
         var leader = cluster.leader();
         var away = cluster.member(5);
         var old = leader.good("swarm", "ca");
@@ -69,8 +69,8 @@ class ClusterMaintenanceTest {
         assertThat(cluster.containers()).containsAllEntriesOf(before);
     }
 
-    private static List<String> needingRotation(Member asked) {
-        var nodes = asked.run("node", "ls", "--format", "{{.Hostname}} {{.TLSStatus}}");
+    private static List<String> needingRotation(Member requested) {
+        var nodes = requested.run("node", "ls", "--format", "{{.Hostname}} {{.TLSStatus}}");
         return nodes.out()
                 .lines()
                 .filter(line -> nodes.code() == 0 && line.endsWith(" Needs Rotation"))
@@ -115,7 +115,7 @@ class ClusterMaintenanceTest {
 
     private static String text(Member member, String file) {
         try {
-            return Files.readString(member.host().folder().resolve(file));
+            return Files.readString(member.host().directory().resolve(file));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -123,7 +123,7 @@ class ClusterMaintenanceTest {
 
     /** Two nodes then join to replace the lost ones, as described in docs/recovery.md. */
     @Test
-    void aClusterThatLostTwoOfThreeManagersGoesOnWithOneAndIsMadeWholeAgain() {
+    void aClusterThatLostTwoOfThreeManagersContinuesWithOneAndIsMadeWholeAgain() {
         var survivor = cluster.member(3);
         var lost = cluster.managersBut(survivor);
         lost.forEach(member -> member.host().powerOff());
@@ -133,7 +133,7 @@ class ClusterMaintenanceTest {
         cluster.awaitTruth(survivor);
         assertKept(before);
 
-        joinAnew(survivor, lost);
+        joinAgain(survivor, lost);
         assertKept(before);
     }
 
@@ -144,7 +144,7 @@ class ClusterMaintenanceTest {
     @Test
     void aClusterWhoseThreeManagersLostTheirDisksComesBackFromABackupAndItsWorkersKeepTheirContainers() {
         var manager = cluster.member(2);
-        var file = manager.host().folder().resolve("today.backup").toString();
+        var file = manager.host().directory().resolve("today.backup").toString();
         var made = manager.runWith(PASSPHRASE, "cluster", "backup", "-o", file, "--passphrase-file", "-");
         assertThat(made.code()).as(made.all()).isZero();
         var before = cluster.containers();
@@ -168,20 +168,20 @@ class ClusterMaintenanceTest {
                                 .filter(LabCluster.NodeLine::ready)
                                 .count()
                         == 3);
-        joinAnew(manager, cluster.managersBut(manager));
+        joinAgain(manager, cluster.managersBut(manager));
         assertThat(manager.good("ls", "--format", "{{.Name}}")).isEqualTo("demo\n");
         cluster.workers()
                 .forEach(worker ->
                         assertThat(worker.tasksRunning()).containsAll(before.getOrDefault(worker.name(), Set.of())));
     }
 
-    private void joinAnew(Member asked, List<Member> managers) {
+    private void joinAgain(Member requested, List<Member> managers) {
         managers.forEach(Member::comeBackWithoutData);
         managers.forEach(Member::prune);
-        managers.forEach(manager -> cluster.join(asked, manager));
+        managers.forEach(manager -> cluster.join(requested, manager));
         cluster.awaitWhole();
-        cluster.awaitRunning(asked, "demo", 5);
-        cluster.awaitTruth(asked);
+        cluster.awaitRunning(requested, "demo", 5);
+        cluster.awaitTruth(requested);
     }
 
     private void assertKept(Map<String, Set<String>> before) {
@@ -195,7 +195,7 @@ class ClusterMaintenanceTest {
      * deploys.
      */
     @Test
-    void aClusterIsUpgradedMachineByMachineAndNoContainerRestarts() {
+    void aClusterIsUpgradedHostByHostAndNoContainerRestarts() {
         var before = cluster.containers();
         var last = cluster.leader();
         var order = Stream.of(cluster.workers(), cluster.managersBut(last), List.of(last))

@@ -40,7 +40,7 @@ class ClusterNetworkTest {
         cluster = LAB.cluster();
     }
 
-    private String ask(Member member) {
+    private String query(Member member) {
         return String.join("\n", cluster.lab().fabric().outside("""
                 printf 'GET /cgi-bin/client HTTP/1.0\\r\\n\\r\\n' | %s nc -w 5 %s 8080 | tail -n 1
                 """.formatted(
@@ -54,19 +54,19 @@ class ClusterNetworkTest {
                 .start(List.of(busybox, "nc", "-ll", "-p", "8080", "-e", "/bin/echo", "theirs"), Map.of(), taken.log());
         try {
             cluster.deployed(cluster.member(2), "demo", WEB.formatted(TestImages.ECHO));
-            assertThat(ask(cluster.member(2))).endsWith(" " + Fabric.OUTSIDE);
-            assertThat(ask(taken)).isEqualTo("theirs");
+            assertThat(query(cluster.member(2))).endsWith(" " + Fabric.OUTSIDE);
+            assertThat(query(taken)).isEqualTo("theirs");
         } finally {
             program.kill();
         }
         Await.until(
                 "that node serves the port too",
                 LabCluster.LIMIT,
-                () -> ask(taken).endsWith(" " + Fabric.OUTSIDE));
+                () -> query(taken).endsWith(" " + Fabric.OUTSIDE));
     }
 
     @Test
-    void aMachineThatFiltersWhatComesInStillServesTheOthers() {
+    void aHostThatFiltersWhatComesInStillServesTheOthers() {
         var strict = cluster.member(5);
         cluster.deployed(cluster.member(1), "demo", WEB.formatted(TestImages.ECHO));
         strict.host()
@@ -74,10 +74,10 @@ class ClusterNetworkTest {
                         + " ESTABLISHED -j ACCEPT; iptables -P INPUT DROP");
         try {
             assertThat(IntStream.range(0, 4)
-                            .mapToObj(_ -> ask(cluster.member(1)))
+                            .mapToObj(_ -> query(cluster.member(1)))
                             .distinct())
                     .hasSize(2)
-                    .allMatch(answer -> answer.endsWith(" " + Fabric.OUTSIDE));
+                    .allMatch(response -> response.endsWith(" " + Fabric.OUTSIDE));
         } finally {
             strict.host().setNetwork("iptables -P INPUT ACCEPT");
         }
@@ -85,7 +85,7 @@ class ClusterNetworkTest {
 
     /** Both services run on one node, so they share its address on the path between nodes. */
     @Test
-    void twoServicesHaveTheSamePortOnTwoAddressesOfOneMachine() {
+    void twoServicesHaveTheSamePortOnTwoAddressesOfOneHost() {
         var member = cluster.member(5);
         var addresses = List.of(member.host().address(), "192.168.99.205");
         member.host().run("ip address add " + addresses.getLast() + "/24 dev eth0");
@@ -104,10 +104,10 @@ class ClusterNetworkTest {
                                         """.formatted(i, TestImages.ECHO, addresses.get(i)))
                                     .collect(Collectors.joining()));
             for (int i = 0; i < 2; i++) {
-                var answer = cluster.lab().fabric().outside("""
+                var response = cluster.lab().fabric().outside("""
                     printf 'GET /version HTTP/1.0\\r\\n\\r\\n' | %s nc -w 5 %s 8080 | tail -n 1
                     """.formatted(busybox, addresses.get(i)));
-                assertThat(answer).as(addresses.get(i)).containsExactly(Integer.toString(i));
+                assertThat(response).as(addresses.get(i)).containsExactly(Integer.toString(i));
             }
         } finally {
             member.host().run("ip address del " + addresses.getLast() + "/24 dev eth0");
@@ -116,7 +116,7 @@ class ClusterNetworkTest {
 
     /** Each task has half of the connections. Without a reset, those to the lost task would hang for 15 minutes. */
     @Test
-    void whoIsConnectedToAMachineThatIsLostHearsIt() {
+    void aClientThatIsConnectedToAHostThatIsLostLearnsIt() {
         cluster.deployed(cluster.member(1), "demo", WEB.formatted(TestImages.POLITE));
         var talk = """
                 while sleep 0.3; do printf 'GET / HTTP/1.1\\r\\n\\r\\n'; done | %s nc %s 8080

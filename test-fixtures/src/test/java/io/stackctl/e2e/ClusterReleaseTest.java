@@ -64,7 +64,7 @@ class ClusterReleaseTest {
     }
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private Member manager;
     private Path dockerConfig;
@@ -76,9 +76,9 @@ class ClusterReleaseTest {
     @BeforeEach
     void start() throws IOException {
         cluster = LabCluster.found(1, 2);
-        registry = TestRegistry.start(folder, "deployer", UUID.randomUUID().toString());
+        registry = TestRegistry.start(directory, "deployer", UUID.randomUUID().toString());
         manager = cluster.member(1);
-        dockerConfig = registry.logIn(folder.resolve("docker"));
+        dockerConfig = registry.logIn(directory.resolve("docker"));
         image = pushPostgres();
     }
 
@@ -117,7 +117,8 @@ class ClusterReleaseTest {
     /** Each host reaches the same registry on its own loopback interface. The workers do not have the image. */
     private String pushPostgres() {
         for (var host : cluster.lab().hosts()) {
-            host.start(TestRegistry.command(folder), Map.of(), host.folder().resolve("registry.log"));
+            host.start(
+                    TestRegistry.command(directory), Map.of(), host.directory().resolve("registry.log"));
         }
         DebianImage.load(
                 manager.host(),

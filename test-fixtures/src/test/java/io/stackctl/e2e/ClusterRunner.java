@@ -95,7 +95,7 @@ record ClusterRunner(LabCluster cluster, Path directory, ClientShell shell) impl
         lab().hosts().forEach(Host::powerOn);
         prepareHosts(lab(), directory);
         cluster.members().forEach(Member::powerOn);
-        lab().hosts().forEach(host -> host.engine().awaitAnswer());
+        lab().hosts().forEach(host -> host.engine().awaitResponse());
         cluster.members().forEach(Member::awaitDaemon);
         cluster.awaitWhole();
     }

@@ -52,14 +52,14 @@ class ClusterServicesTest {
      * refused.
      */
     @Test
-    void anUpdateAndItsRollbackGoOverTheMachinesAndNobodyWhoAsksGetsHalfAnAnswer() {
+    void anUpdateAndItsRollbackGoOverTheHostsAndNoClientGetsHalfAResponse() {
         cluster.deployed(manager, "demo", web(TestImages.ECHO));
         var before = cluster.containers();
-        var said = client(cluster.members());
-        Await.until("every node responds", LabCluster.LIMIT, () -> answering(said, "1") == 5);
+        var output = client(cluster.members());
+        Await.until("every node responds", LabCluster.LIMIT, () -> responding(output, "1") == 5);
 
         cluster.deployed(manager, "demo", web(TestImages.ECHO_2));
-        Await.until("every node responds with the new version", LabCluster.LIMIT, () -> answering(said, "2") == 5);
+        Await.until("every node responds with the new version", LabCluster.LIMIT, () -> responding(output, "2") == 5);
         cluster.awaitTruth(manager);
         assertThat(cluster.containers().values())
                 .allSatisfy(tasks -> assertThat(tasks).hasSize(1));
@@ -67,9 +67,9 @@ class ClusterServicesTest {
                 assertThat(cluster.containers().get(host)).as(host).doesNotContainAnyElementsOf(tasks));
 
         manager.good("rollback", "demo");
-        Await.until("every node responds with the old version", LabCluster.LIMIT, () -> answering(said, "1") == 5);
+        Await.until("every node responds with the old version", LabCluster.LIMIT, () -> responding(output, "1") == 5);
         cluster.awaitTruth(manager);
-        assertThat(lines(said))
+        assertThat(lines(output))
                 .allMatch(line -> line.endsWith(" 1") || line.endsWith(" 2") || line.endsWith("Connection refused"));
     }
 
@@ -91,9 +91,9 @@ class ClusterServicesTest {
      * Starts a client on the first node that runs until that host is powered off. Returns the file that records the
      * responses.
      */
-    private Path client(List<Member> asked) {
-        var said = cluster.member(1).host().folder().resolve("client-" + System.nanoTime() + ".log");
-        var hosts = asked.stream().map(member -> member.host().address()).collect(Collectors.joining(" "));
+    private Path client(List<Member> requested) {
+        var output = cluster.member(1).host().directory().resolve("client-" + System.nanoTime() + ".log");
+        var hosts = requested.stream().map(member -> member.host().address()).collect(Collectors.joining(" "));
         // Queries the nodes in turn, like an external load balancer, and logs each node's response.
         var script = """
                 while sleep 0.05; do
@@ -102,15 +102,15 @@ class ClusterServicesTest {
                   done
                 done
                 """.formatted(Commands.path("busybox", "busybox-static"), hosts);
-        client = Optional.of(cluster.member(1).host().start(List.of("/bin/sh", "-c", script), Map.of(), said));
-        return said;
+        client = Optional.of(cluster.member(1).host().start(List.of("/bin/sh", "-c", script), Map.of(), output));
+        return output;
     }
 
     /** The number of nodes whose latest response is the given one. */
-    private static long answering(Path said, String answer) {
+    private static long responding(Path output, String response) {
         var last = new TreeMap<String, String>();
-        lines(said).forEach(line -> last.put(line.split(" ", 2)[0], line.split(" ", 2)[1]));
-        return last.values().stream().filter(answer::equals).count();
+        lines(output).forEach(line -> last.put(line.split(" ", 2)[0], line.split(" ", 2)[1]));
+        return last.values().stream().filter(response::equals).count();
     }
 
     /** Omits a last line that is still being written. */
@@ -124,26 +124,28 @@ class ClusterServicesTest {
     }
 
     @Test
-    void everyMachineAnswersForAPublishedPortWhereverItsTaskIs() {
+    void everyHostServesAPublishedPortWhereverItsTaskIs() {
         cluster.deployed(manager, "demo", pinned("host5"));
-        var said = client(cluster.workers());
-        Await.until("both workers respond", LabCluster.LIMIT, () -> last(said).equals(List.of("1", "1")));
+        var output = client(cluster.workers());
+        Await.until("both workers respond", LabCluster.LIMIT, () -> last(output).equals(List.of("1", "1")));
         cluster.deployed(manager, "demo", pinned("host1"));
         Await.until(
-                "both workers still respond", LabCluster.LIMIT, () -> last(said).equals(List.of("1", "1")));
+                "both workers still respond",
+                LabCluster.LIMIT,
+                () -> last(output).equals(List.of("1", "1")));
         manager.good("rm", "demo");
         Await.until(
                 "both workers refuse connections",
                 LabCluster.LIMIT,
-                () -> last(said).equals(List.of("refused", "refused")));
+                () -> last(output).equals(List.of("refused", "refused")));
     }
 
     /** The task runs on another node, and both workers receive requests continuously. */
     @Test
-    void aMachineThatIsRemovedFromTheClusterAnswersForNoPublishedPort() {
+    void aHostThatIsRemovedFromTheClusterServesNoPublishedPort() {
         cluster.deployed(manager, "demo", pinned("host1"));
-        var said = client(cluster.workers());
-        Await.until("both workers respond", LabCluster.LIMIT, () -> last(said).equals(List.of("1", "1")));
+        var output = client(cluster.workers());
+        Await.until("both workers respond", LabCluster.LIMIT, () -> last(output).equals(List.of("1", "1")));
         var removed = cluster.member(5);
 
         manager.good("node", "rm", "--force", cluster.node(manager, removed).id());
@@ -151,7 +153,7 @@ class ClusterServicesTest {
         Await.until(
                 "only the remaining worker responds",
                 LabCluster.LIMIT,
-                () -> last(said).equals(List.of("1", "refused")));
+                () -> last(output).equals(List.of("1", "refused")));
         // The port closes before the daemon has finished leaving.
         Await.until(
                 "the removed worker has left",
@@ -161,7 +163,7 @@ class ClusterServicesTest {
         Await.until(
                 "the removed worker responds again as a new node",
                 LabCluster.LIMIT,
-                () -> last(said).equals(List.of("1", "1")));
+                () -> last(output).equals(List.of("1", "1")));
     }
 
     private static String pinned(String host) {
@@ -175,14 +177,14 @@ class ClusterServicesTest {
     }
 
     /** The last word of each node's latest response, ordered by address. */
-    private static List<String> last(Path said) {
+    private static List<String> last(Path output) {
         var last = new TreeMap<String, String>();
-        lines(said).forEach(line -> last.put(line.split(" ", 2)[0], line.substring(line.lastIndexOf(' ') + 1)));
+        lines(output).forEach(line -> last.put(line.split(" ", 2)[0], line.substring(line.lastIndexOf(' ') + 1)));
         return List.copyOf(last.values());
     }
 
     @Test
-    void aGlobalServiceRunsOnceOnEachMachineThatTakesTasks() {
+    void aGlobalServiceRunsOnceOnEachHostThatTakesTasks() {
         cluster.deployed(manager, "demo", """
                 services:
                   agent:
@@ -220,7 +222,7 @@ class ClusterServicesTest {
      * fifth of the tasks.
      */
     @Test
-    void tasksAreSpreadOverTheZonesBeforeTheyAreSpreadOverTheMachines() {
+    void tasksAreSpreadOverTheZonesBeforeTheyAreSpreadOverTheHosts() {
         cluster.members()
                 .forEach(member ->
                         label(member, "--label-add", "zone=" + (member.host().number() == 1 ? "a" : "b")));
@@ -244,7 +246,7 @@ class ClusterServicesTest {
 
     /** Every line arrives once and in order while a worker, the queried manager and the leader restart. */
     @Test
-    void whoFollowsALogMissesNothingWhileDaemonsRestart() {
+    void aClientThatFollowsALogMissesNothingWhileDaemonsRestart() {
         cluster.deployed(manager, "demo", """
                 services:
                   count:
@@ -253,12 +255,12 @@ class ClusterServicesTest {
                     stop_grace_period: 1s
                     deploy: {replicas: 5, placement: {max_replicas_per_node: 1}}
                 """.formatted(TestImages.BOX));
-        var asked = cluster.managersBut(manager).getFirst();
-        var output = asked.host().folder().resolve("followed.log");
-        var following = asked.follow(output, "service", "logs", "-f", "demo_count");
+        var requested = cluster.managersBut(manager).getFirst();
+        var output = requested.host().directory().resolve("followed.log");
+        var following = requested.follow(output, "service", "logs", "-f", "demo_count");
         try {
             awaitMore(output);
-            for (var member : List.of(cluster.member(5), asked, manager)) {
+            for (var member : List.of(cluster.member(5), requested, manager)) {
                 member.restartDaemon();
                 member.awaitDaemon();
                 awaitMore(output);

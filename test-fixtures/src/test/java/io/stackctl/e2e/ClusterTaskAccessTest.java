@@ -36,7 +36,7 @@ class ClusterTaskAccessTest {
             """;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private LabCluster cluster;
     private Member leader;
@@ -53,8 +53,8 @@ class ClusterTaskAccessTest {
     }
 
     @Test
-    void commandsFilesAndFiguresReachATaskOnAnotherMachine() throws IOException {
-        var file = Files.writeString(folder.resolve("greeting"), "hello");
+    void commandsFilesAndFiguresReachATaskOnAnotherHost() throws IOException {
+        var file = Files.writeString(directory.resolve("greeting"), "hello");
         other.good("cp", file.toString(), "demo_web.2:/tmp/greeting");
         assertThat(other.good("exec", "demo_web.2", "cat", "/tmp/greeting")).isEqualTo("hello");
         assertThat(other.run("exec", "demo_web.2", "sh", "-c", "exit 42").code())
@@ -73,7 +73,7 @@ class ClusterTaskAccessTest {
         var line = "'%s' --host 'unix://%s' exec demo_web.1 dd if=/dev/zero bs=1M count=100 2>/dev/null"
                         .formatted(Member.STACKCTL, other.socket())
                 + " | { head -c 1000000; read -r _ < '%s'; cat; } | wc -c";
-        var gate = folder.resolve("gate");
+        var gate = directory.resolve("gate");
         var process = new ProcessBuilder("/bin/sh", "-c", "mkfifo '" + gate + "'; " + line.formatted(gate)).start();
         Await.until("the command is blocked", LabCluster.LIMIT, () -> blocked());
         assertThat(memory() - before).as("memory growth in MiB").isLessThan(100);
@@ -88,8 +88,8 @@ class ClusterTaskAccessTest {
     }
 
     private long written() {
-        var said = other.good("exec", "demo_web.1", "sh", "-c", "cat /proc/$(pidof dd)/io 2>/dev/null || true");
-        return said.lines()
+        var output = other.good("exec", "demo_web.1", "sh", "-c", "cat /proc/$(pidof dd)/io 2>/dev/null || true");
+        return output.lines()
                 .filter(line -> line.startsWith("wchar: "))
                 .mapToLong(line -> Long.parseLong(line.substring("wchar: ".length())))
                 .findFirst()
@@ -112,14 +112,14 @@ class ClusterTaskAccessTest {
     }
 
     @Test
-    void whoeverRunsACommandLearnsThatTheLeaderIsLostAndTheCommandEnds() throws Exception {
-        var said = folder.resolve("exec.log");
-        var process = other.follow(said, "exec", "demo_web.1", "sh", "-c", "echo begun; exec sleep 4242");
-        Await.until("the command runs", LabCluster.LIMIT, () -> read(said).contains("begun"));
+    void aClientThatRunsACommandLearnsThatTheLeaderIsLostAndTheCommandEnds() throws Exception {
+        var output = directory.resolve("exec.log");
+        var process = other.follow(output, "exec", "demo_web.1", "sh", "-c", "echo begun; exec sleep 4242");
+        Await.until("the command runs", LabCluster.LIMIT, () -> read(output).contains("begun"));
         leader.daemon().kill();
-        assertThat(process.waitFor(60, TimeUnit.SECONDS)).as(read(said)).isTrue();
+        assertThat(process.waitFor(60, TimeUnit.SECONDS)).as(read(output)).isTrue();
         assertThat(process.exitValue()).isNotZero();
-        assertThat(read(said).lines().toList()).hasSizeGreaterThan(1);
+        assertThat(read(output).lines().toList()).hasSizeGreaterThan(1);
         Await.until("the command has exited", LabCluster.LIMIT, () -> {
             var processes = other.run("exec", "demo_web.1", "ps");
             return processes.code() == 0 && !processes.out().contains("sleep 4242");
@@ -128,17 +128,17 @@ class ClusterTaskAccessTest {
 
     @Test
     void aMigrationRunsToItsEndWhileTheLeaderIsLost() throws Exception {
-        var said = folder.resolve("run.log");
-        var process = other.follow(said, "run", "demo_web", "sh", "-c", "echo begun; sleep 15; echo done; exit 7");
-        Await.until("the command runs", LabCluster.LIMIT, () -> read(said).contains("begun"));
+        var output = directory.resolve("run.log");
+        var process = other.follow(output, "run", "demo_web", "sh", "-c", "echo begun; sleep 15; echo done; exit 7");
+        Await.until("the command runs", LabCluster.LIMIT, () -> read(output).contains("begun"));
         leader.daemon().kill();
-        assertThat(process.waitFor(120, TimeUnit.SECONDS)).as(read(said)).isTrue();
-        assertThat(process.exitValue()).as(read(said)).isEqualTo(7);
-        assertThat(read(said)).contains("done");
+        assertThat(process.waitFor(120, TimeUnit.SECONDS)).as(read(output)).isTrue();
+        assertThat(process.exitValue()).as(read(output)).isEqualTo(7);
+        assertThat(read(output)).contains("done");
     }
 
     @Test
-    void aCanaryIsHeldByWhoeverLeadsNext() {
+    void aCanaryIsHeldByTheNextLeader() {
         var file = other.write("demo.yml", STACK.formatted(TestImages.BOX, "2"));
         other.good("deploy", "--canary", "1", "-c", file.toString(), "demo");
         leader.daemon().kill();
@@ -159,7 +159,7 @@ class ClusterTaskAccessTest {
     }
 
     @Test
-    void aMachineThatCameBackGetsTasksOfTheOthers() {
+    void aHostThatCameBackGetsTasksOfTheOthers() {
         other.good("node", "update", "--availability", "drain", "host5");
         Await.until("all tasks are on the other worker", LabCluster.LIMIT, () -> {
             var running = cluster.runningByHost(other, "demo");

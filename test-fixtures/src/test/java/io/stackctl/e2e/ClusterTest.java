@@ -43,7 +43,7 @@ class ClusterTest {
     }
 
     @Test
-    void aStackIsSpreadOverTheMachinesOfACluster() {
+    void aStackIsSpreadOverTheHostsOfACluster() {
         var manager = cluster.member(2);
         cluster.deployed(manager, "demo", FIVE);
 
@@ -59,10 +59,10 @@ class ClusterTest {
                 .contains("Is Manager: false")
                 .contains("Node Address: " + cluster.member(4).host().address() + "\n");
 
-        var said = cluster.runningByHost(manager, "demo");
-        assertThat(said.keySet()).containsExactly("host1", "host2", "host3", "host4", "host5");
+        var output = cluster.runningByHost(manager, "demo");
+        assertThat(output.keySet()).containsExactly("host1", "host2", "host3", "host4", "host5");
         for (var member : cluster.members()) {
-            assertThat(member.tasksRunning()).as(member.name()).hasSameElementsAs(said.get(member.name()));
+            assertThat(member.tasksRunning()).as(member.name()).hasSameElementsAs(output.get(member.name()));
         }
         assertThat(cluster.members().stream()
                         .flatMap(member -> member.tasksRunning().stream())
@@ -75,7 +75,7 @@ class ClusterTest {
      * task.
      */
     @Test
-    void containersReachThoseOfOtherMachinesByNameAndEveryMachineAnswersForAPublishedPort() {
+    void containersReachThoseOfOtherHostsByNameAndEveryHostServesAPublishedPort() {
         var manager = cluster.member(1);
         cluster.deployed(manager, "demo", """
                 services:
@@ -113,15 +113,15 @@ class ClusterTest {
                 .collect(Collectors.toSet());
         assertThat(names).hasSize(2);
         Await.until("every network path reaches both tasks", LabCluster.LIMIT, () -> {
-            var said = manager.good("service", "logs", "--raw", "demo_client")
+            var output = manager.good("service", "logs", "--raw", "demo_client")
                     .lines()
                     .collect(Collectors.toSet());
             return names.stream()
-                    .allMatch(name -> said.contains("name " + name)
-                            && said.contains("service " + name)
+                    .allMatch(name -> output.contains("name " + name)
+                            && output.contains("service " + name)
                             && cluster.members().stream()
                                     .allMatch(member ->
-                                            said.contains(member.host().address() + " " + name)));
+                                            output.contains(member.host().address() + " " + name)));
         });
         var asSeen = names.stream().map(name -> name + " " + Fabric.OUTSIDE).collect(Collectors.toSet());
         for (var member : cluster.members()) {
@@ -131,19 +131,19 @@ class ClusterTest {
                     LabCluster.LIMIT,
                     () -> manager.good("node", "inspect", "--pretty", member.name())
                             .contains("Published Ports:\tvia nftables"));
-            var answers = new HashSet<String>();
+            var responses = new HashSet<String>();
             Await.until(member.name() + " routes to both tasks", LabCluster.LIMIT, () -> {
-                answers.addAll(askedFromOutside(member, 8080, 4));
-                return answers.size() >= names.size();
+                responses.addAll(requestFromOutside(member, 8080, 4));
+                return responses.size() >= names.size();
             });
-            assertThat(answers)
+            assertThat(responses)
                     .as("client addresses that tasks see via %s", member.name())
                     .isEqualTo(asSeen);
         }
     }
 
     /** A {@link TestImages#ECHO} container responds with its name and the client address that it sees. */
-    private List<String> askedFromOutside(Member member, int port, int times) {
+    private List<String> requestFromOutside(Member member, int port, int times) {
         return cluster.lab().fabric().outside("""
                 for i in $(seq %d); do
                   printf 'GET /cgi-bin/client HTTP/1.0\\r\\n\\r\\n' | %s nc -w 30 %s %d | tail -n 1
@@ -153,7 +153,7 @@ class ClusterTest {
     }
 
     @Test
-    void aDeployGoesOnWhenTheLeaderIsKilledAndTheOthersTakeOver() throws Exception {
+    void aDeployContinuesWhenTheLeaderIsKilledAndTheOthersTakeOver() throws Exception {
         var leader = cluster.leader();
         var others = cluster.managersBut(leader);
         var file = others.getFirst().write("demo.yml", FIVE);
@@ -177,7 +177,7 @@ class ClusterTest {
     }
 
     @Test
-    void theTasksOfAMachineThatIsLostRunElsewhere() {
+    void theTasksOfAHostThatIsLostRunElsewhere() {
         var manager = cluster.leader();
         cluster.deployed(manager, "demo", FIVE);
         var lost = cluster.member(5);

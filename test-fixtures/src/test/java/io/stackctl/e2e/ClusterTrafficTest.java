@@ -77,26 +77,28 @@ class ClusterTrafficTest {
         for (int i = 0; i < tasks.size(); i++) {
             var task = tasks.get(i);
             var own = places.get(i);
-            assertThat(all.ask(own)).as("%s", own).hasSize(3).containsOnly(task.name());
+            assertThat(all.query(own)).as("%s", own).hasSize(3).containsOnly(task.name());
             var foreign = places.stream()
                     .filter(other -> !other.equals(own))
                     .flatMap(List::stream)
                     .toList();
-            assertThat(task.ask(foreign)).as("%s connects to %s", own, foreign).containsOnly(LabTask.NOBODY);
+            assertThat(task.query(foreign))
+                    .as("%s connects to %s", own, foreign)
+                    .containsOnly(LabTask.NOBODY);
             // Reachable by name and by the two addresses on the shared network.
-            assertThat(task.ask(ofAll))
+            assertThat(task.query(ofAll))
                     .as("%s connects to %s", own, ofAll)
                     .filteredOn(all.name()::equals)
                     .hasSize(3);
         }
         for (var task : List.of(web, db, all)) {
-            assertThat(task.ask(everyMachine(PORT))).containsExactly(web.name(), web.name());
+            assertThat(task.query(everyHost(PORT))).containsExactly(web.name(), web.name());
         }
-        assertThat(vault.ask(everyMachine(PORT))).containsOnly(LabTask.NOBODY);
+        assertThat(vault.query(everyHost(PORT))).containsOnly(LabTask.NOBODY);
     }
 
     @Test
-    void aServicePublishesPort53WhileNamesAreAnswered() {
+    void aServicePublishesPort53WhileNamesResolve() {
         deploy(
                 service(
                         "dns",
@@ -108,29 +110,29 @@ class ClusterTrafficTest {
         var dns = LabTask.of(manager, "demo_dns");
         var client = LabTask.of(worker, "demo_client");
         for (var member : cluster.members()) {
-            assertThat(ask(member, 53)).isEqualTo(seesClient(dns));
+            assertThat(query(member, 53)).isEqualTo(seesClient(dns));
             assertThat(outside("perl %s ask udp %s 53"
                             .formatted(PEER, member.host().address())))
                     .as("the echo of a datagram")
                     .isEqualTo("x");
         }
-        assertThat(client.ask(everyMachine(53))).containsExactly(dns.name(), dns.name());
-        assertThat(client.ask("dns")).containsExactly(dns.name());
-        assertThat(dns.ask("client")).containsExactly(client.name());
+        assertThat(client.query(everyHost(53))).containsExactly(dns.name(), dns.name());
+        assertThat(client.query("dns")).containsExactly(dns.name());
+        assertThat(dns.query("client")).containsExactly(client.name());
     }
 
     @Test
-    void aTaskOnTwoNetworksAnswersWhereReversePathsAreChecked() {
-        assertThatATaskAnswersOn(networksWhoseNamesSortAgainstTheirIds("plain"));
+    void aTaskOnTwoNetworksRespondsWhereReversePathsAreChecked() {
+        assertThatATaskRespondsOn(networksWhoseNamesSortAgainstTheirIds("plain"));
     }
 
     /** The engine knows attachable networks by name, and picks the task's default route by name order. */
     @Test
-    void aTaskOnTwoAttachableNetworksAnswersWhereReversePathsAreChecked() {
-        assertThatATaskAnswersOn(networksWhoseNamesSortAgainstTheirIds("open", "--attachable"));
+    void aTaskOnTwoAttachableNetworksRespondsWhereReversePathsAreChecked() {
+        assertThatATaskRespondsOn(networksWhoseNamesSortAgainstTheirIds("open", "--attachable"));
     }
 
-    private static void assertThatATaskAnswersOn(List<String> networks) {
+    private static void assertThatATaskRespondsOn(List<String> networks) {
         try {
             deploy(
                     service(
@@ -141,7 +143,7 @@ class ClusterTrafficTest {
                             "sysctls: {net.ipv4.conf.all.rp_filter: 1}"),
                     "networks: {%s: {external: true}, %s: {external: true}}\n"
                             .formatted(networks.getFirst(), networks.getLast()));
-            assertThatEveryMachineServes(LabTask.of(manager, "demo_web"));
+            assertThatEveryHostServes(LabTask.of(manager, "demo_web"));
         } finally {
             manager.run("rm", "demo");
             networks.forEach(network -> manager.run("network", "rm", network));
@@ -175,14 +177,14 @@ class ClusterTrafficTest {
     void aPortOfAPlainContainerStaysItsOwnWhereNoTaskMayRun() {
         var docker = new DockerTool(
                 Path.of(worker.host().engine().address().substring("unix://".length())),
-                worker.host().folder());
+                worker.host().directory());
         var theirs = new LabTask(worker, docker.good("run", "-d", "-p", "8080:80", TestImages.ECHO));
         try {
             deploy(service("web", manager, PUBLISHED));
             var web = LabTask.of(manager, "demo_web");
-            assertThat(ask(manager, PORT)).isEqualTo(seesClient(web));
-            assertThat(ask(worker, PORT)).isEqualTo(seesClient(theirs));
-            assertThat(web.ask(worker.host().address() + ":" + PORT)).containsExactly(theirs.name());
+            assertThat(query(manager, PORT)).isEqualTo(seesClient(web));
+            assertThat(query(worker, PORT)).isEqualTo(seesClient(theirs));
+            assertThat(web.query(worker.host().address() + ":" + PORT)).containsExactly(theirs.name());
         } finally {
             docker.good("rm", "-f", theirs.container());
         }
@@ -194,35 +196,35 @@ class ClusterTrafficTest {
         var engine = worker.host().engine();
         engine.kill();
         engine.start();
-        engine.awaitAnswer();
+        engine.awaitResponse();
         worker.host().run("until iptables -w -S FORWARD | grep -m1 DOCKER | grep -q USER; do sleep 0.1; done");
         cluster.awaitWhole();
-        assertThatEveryMachineServes(LabTask.of(worker, "demo_web"));
+        assertThatEveryHostServes(LabTask.of(worker, "demo_web"));
     }
 
     @Test
-    void aPortChangesFromHostModeToAllMachines() {
+    void aPortChangesFromHostModeToAllHosts() {
         deploy(service("web", manager, IN_HOST_MODE));
         assertThatTheManagerAloneServes();
         deploy(service("web", manager, PUBLISHED));
-        assertThatEveryMachineServes(LabTask.of(manager, "demo_web"));
+        assertThatEveryHostServes(LabTask.of(manager, "demo_web"));
     }
 
     @Test
-    void aPortChangesFromAllMachinesToHostMode() {
+    void aPortChangesFromAllHostsToHostMode() {
         deploy(service("web", manager, PUBLISHED));
-        assertThatEveryMachineServes(LabTask.of(manager, "demo_web"));
+        assertThatEveryHostServes(LabTask.of(manager, "demo_web"));
         deploy(service("web", manager, IN_HOST_MODE));
         assertThatTheManagerAloneServes();
     }
 
     private static void assertThatTheManagerAloneServes() {
-        assertThat(ask(manager, PORT)).isEqualTo(seesClient(LabTask.of(manager, "demo_web")));
-        assertThat(ask(worker, PORT)).contains("refused");
+        assertThat(query(manager, PORT)).isEqualTo(seesClient(LabTask.of(manager, "demo_web")));
+        assertThat(query(worker, PORT)).contains("refused");
     }
 
     @Test
-    void aMachineThatFiltersBeforeItJoinsOpensNoPortUntilItsOperatorSaysSo() {
+    void aHostThatFiltersBeforeItJoinsOpensNoPortUntilItsOperatorConfirms() {
         deploy(service("web", manager, "ports: ['8080:80', '8081:80']"));
         var web = LabTask.of(manager, "demo_web");
         var allowed = """
@@ -236,13 +238,16 @@ class ClusterTrafficTest {
             cluster.join(manager, worker);
             awaitPortsBy("proxy");
             Await.until(
-                    "the allowed port is served", LIMIT, () -> ask(worker, 8081).startsWith(web.name()));
-            assertThat(ask(worker, 8081)).startsWith(web.name()).isNotEqualTo(seesClient(web));
-            assertThat(ask(worker, PORT)).contains("timed out");
-            assertThat(ask(manager, PORT)).isEqualTo(seesClient(web));
+                    "the allowed port is served",
+                    LIMIT,
+                    () -> query(worker, 8081).startsWith(web.name()));
+            assertThat(query(worker, 8081)).startsWith(web.name()).isNotEqualTo(seesClient(web));
+            assertThat(query(worker, PORT)).contains("timed out");
+            assertThat(query(manager, PORT)).isEqualTo(seesClient(web));
 
             worker.good("swarm", "update", "--published-ports", "nftables");
-            Await.until("the other port is open", LIMIT, () -> ask(worker, PORT).equals(seesClient(web)));
+            Await.until(
+                    "the other port is open", LIMIT, () -> query(worker, PORT).equals(seesClient(web)));
             awaitPortsBy("nftables");
         } finally {
             worker.host().run(allowed.replace("VERB", "-D") + "iptables -w -P INPUT ACCEPT");
@@ -250,17 +255,17 @@ class ClusterTrafficTest {
         }
     }
 
-    private static void awaitPortsBy(String way) {
+    private static void awaitPortsBy(String path) {
         Await.until(
-                "node inspect shows " + way,
+                "node inspect shows " + path,
                 LIMIT,
                 () -> manager.run("node", "inspect", "--pretty", worker.name())
                         .out()
-                        .contains("Published Ports:\tvia " + way));
+                        .contains("Published Ports:\tvia " + path));
     }
 
     @Test
-    void acceptRulesThatSomebodyFlushedComeBack() {
+    void acceptRulesThatAnotherProcessFlushedComeBack() {
         deploy(service("web", worker, PUBLISHED));
         worker.host().run("iptables -w -F INPUT; iptables -w -F DOCKER-USER");
         for (var chain : List.of("INPUT", "DOCKER-USER")) {
@@ -269,23 +274,23 @@ class ClusterTrafficTest {
                     LIMIT,
                     () -> read(worker, "iptables -w -S " + chain).contains(MARK));
         }
-        assertThatEveryMachineServes(LabTask.of(worker, "demo_web"));
+        assertThatEveryHostServes(LabTask.of(worker, "demo_web"));
         assertThat(read(worker, "iptables -w -S").lines())
                 .filteredOn(rule -> rule.contains(MARK))
                 .hasSize(2);
     }
 
     @Test
-    void tablesRulesAndInterfacesVanishFromAMachineThatLeaves() {
+    void tablesRulesAndInterfacesVanishFromAHostThatLeaves() {
         deploy(service("web", worker, PUBLISHED), service("db", manager));
-        var look =
+        var check =
                 "nft list tables; iptables -w -S; ip6tables -w -S; ip rule; ip route show table all; ip -brief link; ss -Hlntu";
         var ours = List.of("stackctl-", "--mark " + MARK, "fwmark " + MARK, " nop", "vx-", "br-", ":8080 ");
-        assertThat(read(worker, look)).contains(ours);
+        assertThat(read(worker, check)).contains(ours);
         leave();
         try {
-            assertThat(read(worker, look)).doesNotContain(ours).contains("docker0", "DOCKER-USER");
-            assertThat(ask(worker, PORT)).contains("refused");
+            assertThat(read(worker, check)).doesNotContain(ours).contains("docker0", "DOCKER-USER");
+            assertThat(query(worker, PORT)).contains("refused");
         } finally {
             cluster.join(manager, worker);
         }
@@ -302,18 +307,20 @@ class ClusterTrafficTest {
         deploy(service("web", manager, PUBLISHED), service("client", worker));
         var web = LabTask.of(manager, "demo_web");
         var client = LabTask.of(worker, "demo_client");
-        assertThat(client.ask("web")).containsExactly(web.name());
+        assertThat(client.query("web")).containsExactly(web.name());
         cluster.members()
                 .forEach(member -> cluster.lab().fabric().closeUdp(member.host(), ClusterSettings.DATA_PATH_PORT));
-        assertThat(client.ask("web")).containsExactly(LabTask.NOBODY);
+        assertThat(client.query("web")).containsExactly(LabTask.NOBODY);
 
         manager.good("swarm", "update", "--data-path-port", "7789");
 
         Await.until(
-                "the name resolves to the task", LIMIT, () -> client.ask("web").contains(web.name()));
+                "the name resolves to the task",
+                LIMIT,
+                () -> client.query("web").contains(web.name()));
         Await.until(
-                "the port routes to the task", LIMIT, () -> ask(worker, PORT).equals(seesClient(web)));
-        assertThat(web.ask("client")).containsExactly(client.name());
+                "the port routes to the task", LIMIT, () -> query(worker, PORT).equals(seesClient(web)));
+        assertThat(web.query("client")).containsExactly(client.name());
     }
 
     /** A service with one task on the given node. {@code more} holds further attributes. */
@@ -347,15 +354,15 @@ class ClusterTrafficTest {
         return places;
     }
 
-    private static List<String> everyMachine(int port) {
+    private static List<String> everyHost(int port) {
         return cluster.members().stream()
                 .map(member -> member.host().address() + ":" + port)
                 .toList();
     }
 
-    private static void assertThatEveryMachineServes(LabTask task) {
+    private static void assertThatEveryHostServes(LabTask task) {
         for (var member : cluster.members()) {
-            assertThat(ask(member, PORT)).as(member.name()).isEqualTo(seesClient(task));
+            assertThat(query(member, PORT)).as(member.name()).isEqualTo(seesClient(task));
         }
     }
 
@@ -364,7 +371,7 @@ class ClusterTrafficTest {
     }
 
     /** The response to an external client: the container's name and the client address that it sees, or the error. */
-    private static String ask(Member member, int port) {
+    private static String query(Member member, int port) {
         return outside("printf 'GET /cgi-bin/client HTTP/1.0\\r\\n\\r\\n' | %s nc -w 4 %s %d | tail -n 1"
                 .formatted(
                         Commands.path("busybox", "busybox-static"),
@@ -378,7 +385,7 @@ class ClusterTrafficTest {
 
     /** Runs a shell command on the host and returns its output. */
     private static String read(Member member, String line) {
-        var file = member.host().folder().resolve("read.out");
+        var file = member.host().directory().resolve("read.out");
         member.host().run("{ " + line + "; } > " + file);
         try {
             return Files.readString(file).strip();

@@ -29,7 +29,7 @@ class ClusterUpgradeTest {
      */
     @ParameterizedTest(name = "{0} managers, in the order {1}")
     @CsvSource({"1, 1 2 3", "3, 2 3 1"})
-    void whatAnsweredGoesOnAnsweringAndContainersJoinTheNetworksWithoutARestart(int managers, String order)
+    void whatRespondedContinuesRespondingAndContainersJoinTheNetworksWithoutARestart(int managers, String order)
             throws IOException {
         upgrade(FormerBuild.FORMAT_1, managers, order);
     }
@@ -42,8 +42,8 @@ class ClusterUpgradeTest {
     private static void upgrade(String release, int managers, String order) throws IOException {
         var former = FormerBuild.of(release);
         try (var cluster = LabCluster.found(Lab.start(3), managers, former)) {
-            var ways = new ClusterConnectivity(cluster);
-            ways.place(cluster.leader());
+            var paths = new ClusterConnectivity(cluster);
+            paths.place(cluster.leader());
             try (var load = new ClusterLoad(cluster, 3, cluster.members(), cluster.members())) {
                 var before = containers(cluster);
                 long refused = 0;
@@ -58,9 +58,9 @@ class ClusterUpgradeTest {
                     refused += refusedAtFirst(load, member);
                     cluster.awaitWhole();
                 }
-                ways.await(cluster.leader());
-                long answered = load.answered();
-                Await.until("more requests", LabCluster.LIMIT, () -> load.answered() >= answered + SOME);
+                paths.await(cluster.leader());
+                long responded = load.responded();
+                Await.until("more requests", LabCluster.LIMIT, () -> load.responded() >= responded + SOME);
                 assertThat(containers(cluster)).isEqualTo(before);
                 var counts = load.end();
                 assertThat(counts.failed()).as("%s", counts.failures()).isEqualTo(refused);
@@ -78,14 +78,15 @@ class ClusterUpgradeTest {
             Await.until("more requests to " + member.name(), LabCluster.LIMIT, () -> {
                 var now = load.counts(member);
                 return IntStream.range(0, now.size())
-                        .allMatch(way -> now.get(way).good() >= begun.get(way).good() + SOME);
+                        .allMatch(
+                                path -> now.get(path).good() >= begun.get(path).good() + SOME);
             });
             return failed(load.counts(member)) == failed(begun) ? Optional.of(failed(begun)) : Optional.empty();
         });
     }
 
-    private static long failed(List<Load.Counts> ways) {
-        return ways.stream().mapToLong(Load.Counts::failed).sum();
+    private static long failed(List<Load.Counts> paths) {
+        return paths.stream().mapToLong(Load.Counts::failed).sum();
     }
 
     private static Set<String> containers(LabCluster cluster) {

@@ -51,13 +51,13 @@ class ClusterVolumeRecordsTest {
         var stack = STACK.formatted(TestImages.IDLE, "replicated", "{external: true, name: rows}");
         write(worker, "rows", "worker");
         write(manager, "rows", "manager");
-        var asked = cluster.deploy(manager, "one", stack);
-        assertThat(asked.code()).as(asked.all()).isEqualTo(1);
-        assertThat(asked.err()).contains("stackctl volume move --use-existing rows NODE");
+        var requested = cluster.deploy(manager, "one", stack);
+        assertThat(requested.code()).as(requested.all()).isEqualTo(1);
+        assertThat(requested.err()).contains("stackctl volume move --use-existing rows NODE");
         docker(manager, "volume", "rm", "rows");
         cluster.deployed(manager, "one", stack);
         assertThat(read("one_db")).isEqualTo("worker");
-        var archive = manager.host().folder().resolve("rows.tar").toString();
+        var archive = manager.host().directory().resolve("rows.tar").toString();
         manager.good("volume", "export", "--live", "-o", archive, "rows");
 
         lose("one_db", "rows");
@@ -103,7 +103,7 @@ class ClusterVolumeRecordsTest {
     void eachCopyOfAGlobalServiceIsExportedImportedAndForgottenOnItsOwn() {
         cluster.deployed(manager, "all", STACK.formatted(TestImages.IDLE, "global", "{}"));
         write(worker, "all_data", "worker");
-        var archive = manager.host().folder().resolve("all.tar").toString();
+        var archive = manager.host().directory().resolve("all.tar").toString();
         manager.good("volume", "export", "--live", "--node", worker.name(), "-o", archive, "all_data");
 
         lose("all_db", "all_data");
@@ -114,7 +114,7 @@ class ClusterVolumeRecordsTest {
 
         for (var node : cluster.members()) {
             manager.good("volume", "import", "--replace", "--node", node.name(), "all_data", archive);
-            assertThat(node.host().folder().resolve("engine/volumes/all_data/_data/row"))
+            assertThat(node.host().directory().resolve("engine/volumes/all_data/_data/row"))
                     .hasContent("worker");
             assertThat(manager.run("volume", "export", "--live", "-o", archive + "2", "all_data")
                             .err())

@@ -63,7 +63,7 @@ class ClusterVolumeTransferTest {
         var _ = Commands.path("setfattr", "attr");
         cluster = LabCluster.found(3, 1);
         source = cluster.member(4);
-        var directory = source.host().folder();
+        var directory = source.host().directory();
         hold = directory.resolve("hold");
         archive = directory.resolve("files.tar");
         var programs = Files.createDirectory(directory.resolve("programs"));
@@ -114,23 +114,23 @@ class ClusterVolumeTransferTest {
         deploy("faults");
         var leader = cluster.leader();
         var target = cluster.managersBut(leader).getFirst();
-        var asked = cluster.managersBut(leader).getLast();
+        var requested = cluster.managersBut(leader).getLast();
 
-        interrupt(asked, target, Process::destroyForcibly);
-        assertThat(interrupt(asked, target, _ -> source.restartDaemon()))
+        interrupt(requested, target, Process::destroyForcibly);
+        assertThat(interrupt(requested, target, _ -> source.restartDaemon()))
                 .contains("lost the connection to node " + source.name());
-        assertThat(interrupt(asked, target, _ -> target.restartDaemon()))
+        assertThat(interrupt(requested, target, _ -> target.restartDaemon()))
                 .contains("lost the connection to node " + target.name());
-        assertThat(interrupt(asked, target, _ -> cluster.leader().restartDaemon()))
+        assertThat(interrupt(requested, target, _ -> cluster.leader().restartDaemon()))
                 .contains("The transfer did not finish");
 
         var volume = data(target, "faults_data").resolveSibling(".").normalize();
         target.host().run("mount -t tmpfs -o size=2m full %1$s; mkdir %1$s/_data".formatted(volume));
-        refused(asked.run("volume", "move", "faults_data", target.name()), "No space left on device");
+        refused(requested.run("volume", "move", "faults_data", target.name()), "No space left on device");
         target.host().run("umount " + volume);
         assertInUseOn(source, "faults");
 
-        asked.good("volume", "move", "faults_data", target.name());
+        requested.good("volume", "move", "faults_data", target.name());
         assertInUseOn(target, "faults");
         assertThat(describe(source, data(source, "faults_data"))).isEqualTo(original);
         Await.until(
@@ -140,12 +140,12 @@ class ClusterVolumeTransferTest {
     }
 
     /** Starts a move, causes the fault while a part of the data is written, and returns what the client printed. */
-    private String interrupt(Member asked, Member target, Consumer<Process> fault) throws Exception {
+    private String interrupt(Member requested, Member target, Consumer<Process> fault) throws Exception {
         var partial = data(target, "faults_data").resolveSibling("stackctl-staging");
         target.host().run("rm -rf " + partial);
         Files.createFile(hold);
-        var output = asked.host().folder().resolve("move.log");
-        var client = asked.follow(output, "volume", "move", "faults_data", target.name());
+        var output = requested.host().directory().resolve("move.log");
+        var client = requested.follow(output, "volume", "move", "faults_data", target.name());
         Await.until(
                 "the target has a part of the data",
                 LabCluster.LIMIT,
@@ -166,7 +166,7 @@ class ClusterVolumeTransferTest {
 
     @Test
     @Tag("e2e")
-    void noCommandOverwritesOrDeletesDataWithoutBeingTold() throws Exception {
+    void noCommandOverwritesOrDeletesDataWithoutAnExplicitRequest() throws Exception {
         deploy("care");
         var manager = cluster.managersBut(cluster.leader()).getFirst();
         var target = cluster.leader();
@@ -259,11 +259,11 @@ class ClusterVolumeTransferTest {
     }
 
     private static Path data(Member node, String volume) {
-        return node.host().folder().resolve("engine/volumes/" + volume + "/_data");
+        return node.host().directory().resolve("engine/volumes/" + volume + "/_data");
     }
 
     private static String describe(Member node, Path directory) throws IOException {
-        var output = node.host().folder().resolve("description");
+        var output = node.host().directory().resolve("description");
         node.host().run("export LC_ALL=C; cd " + directory + "; {\n" + DESCRIPTION + "} > " + output);
         return Files.readString(output, StandardCharsets.ISO_8859_1);
     }

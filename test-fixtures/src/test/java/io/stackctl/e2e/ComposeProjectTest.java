@@ -39,16 +39,16 @@ class ComposeProjectTest {
                       back.end:
                     """.formatted(TestImages.BOX));
 
-            var deployed = node.ask("deploy", "--timeout", "60s", "-c", file.toString(), "demo");
+            var deployed = node.query("deploy", "--timeout", "60s", "-c", file.toString(), "demo");
 
             assertThat(deployed.code()).as(deployed.all()).isZero();
-            assertThat(node.ask("service", "ps", "--format", "{{.CurrentState}}", "demo_prepare")
+            assertThat(node.query("service", "ps", "--format", "{{.CurrentState}}", "demo_prepare")
                             .output()
                             .lines())
                     .singleElement()
                     .asString()
                     .startsWith("Complete");
-            var lookup = node.ask("exec", "demo_app", "--", "nslookup", "-type=a", "app");
+            var lookup = node.query("exec", "demo_app", "--", "nslookup", "-type=a", "app");
             assertThat(lookup.code()).as(lookup.all()).isZero();
         }
     }

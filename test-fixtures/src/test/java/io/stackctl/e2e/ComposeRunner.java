@@ -64,6 +64,6 @@ record ComposeRunner(Lab lab, Path directory, ClientShell shell) implements Proj
         lab.hosts().forEach(Host::powerOn);
         ProjectRunner.prepareHosts(lab, List.of());
         lab.hosts().forEach(host -> host.engine().start());
-        lab.hosts().forEach(host -> host.engine().awaitAnswer());
+        lab.hosts().forEach(host -> host.engine().awaitResponse());
     }
 }

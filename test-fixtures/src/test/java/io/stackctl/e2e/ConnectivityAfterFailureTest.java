@@ -16,24 +16,24 @@ class ConnectivityAfterFailureTest {
 
     private LabCluster cluster;
     private Member manager;
-    private ClusterConnectivity ways;
+    private ClusterConnectivity paths;
 
     @BeforeEach
     void deploy() {
         cluster = LAB.cluster();
         manager = cluster.member(1);
-        ways = new ClusterConnectivity(cluster);
-        ways.deploy(manager);
+        paths = new ClusterConnectivity(cluster);
+        paths.deploy(manager);
     }
 
     @Test
-    void machinesThatWereRebootedAreWhereTheirTasksAre() {
+    void hostsThatWereRebootedAreWhereTheirTasksAre() {
         for (var member : List.of(cluster.member(2), cluster.member(5))) {
             member.host().powerOff();
             member.powerOn();
         }
         cluster.awaitWhole();
-        ways.await(manager);
+        paths.await(manager);
     }
 
     /** The other nodes are not told; they detect the address that the worker connects from. */
@@ -46,7 +46,7 @@ class ConnectivityAfterFailureTest {
         worker.powerOn();
         cluster.awaitWhole();
         assertThat(worker.host().address()).isNotEqualTo(before);
-        ways.deploy(manager);
+        paths.deploy(manager);
     }
 
     @Test
@@ -58,11 +58,11 @@ class ConnectivityAfterFailureTest {
         manager.good("node", "rm", "--force", former);
         cluster.join(manager, worker);
         cluster.awaitWhole();
-        ways.await(manager);
+        paths.await(manager);
     }
 
     @Test
-    void whatAManagerThatGoesOnAloneHasLeftIsReached() {
+    void whatAManagerThatContinuesAloneHasLeftIsReached() {
         var survivor = cluster.member(3);
         var lost = cluster.managersBut(survivor);
         lost.forEach(member -> member.host().powerOff());
@@ -71,6 +71,6 @@ class ConnectivityAfterFailureTest {
         lost.forEach(Member::prune);
         lost.forEach(member -> cluster.join(survivor, member));
         cluster.awaitWhole();
-        ways.await(survivor);
+        paths.await(survivor);
     }
 }

@@ -86,19 +86,19 @@ class ContainmentTest {
 
         for (var manager : MANAGERS) {
             for (var command : List.of("deploy", "diff")) {
-                var failed = manager.ask(command, "-c", file("plan", POISON), "plan");
+                var failed = manager.query(command, "-c", file("plan", POISON), "plan");
                 assertThat(failed.code()).as(failed.all()).isEqualTo(1);
                 assertThat(failed.errors())
                         .contains("internal error: IllegalStateException")
                         .doesNotContain(BugPlanter.SECRET);
             }
             var config = ApiSocket.JSON.createObjectNode().put("Name", POISON).put("Data", "eA==");
-            var answer = new ApiSocket(manager.dockerSocket()).post("/v1.41/configs/create", config);
-            assertThat(answer.status()).isEqualTo(500);
-            assertThat(answer.body().toString()).contains("nothing was changed: internal error");
+            var response = new ApiSocket(manager.dockerSocket()).post("/v1.41/configs/create", config);
+            assertThat(response.status()).isEqualTo(500);
+            assertThat(response.body().toString()).contains("nothing was changed: internal error");
         }
 
-        assertThat(succeeds(ask("ls")).output()).doesNotContain("plan");
+        assertThat(succeeds(query("ls")).output()).doesNotContain("plan");
     }
 
     @ParameterizedTest
@@ -120,10 +120,10 @@ class ContainmentTest {
         succeeds(deploy("bystander", stack));
         assertThat(containers(stack)).isEqualTo(containers);
 
-        succeeds(ask("rollback", "--timeout", "40s", stack));
+        succeeds(query("rollback", "--timeout", "40s", stack));
         quarantines(stack, activity);
         succeeds(deploy(stack, "fixed"));
-        assertThat(succeeds(ask("ps", stack)).errors()).doesNotContain("quarantined");
+        assertThat(succeeds(query("ps", stack)).errors()).doesNotContain("quarantined");
 
         quarantines(stack, activity);
         // If not even a task's name can be encoded, rm takes the teardown's timeout of five minutes.
@@ -149,7 +149,7 @@ class ContainmentTest {
         succeeds(deploy("later", GOOD));
         assertThat(containers("")).containsAll(containers);
         for (var stack : List.of("assigned", "encoded", "sealed")) {
-            assertThat(succeeds(ask("exec", stack + "_web", "cat", "/run/secrets/key"))
+            assertThat(succeeds(query("exec", stack + "_web", "cat", "/run/secrets/key"))
                             .output())
                     .contains("-marker");
             isRemoved(stack);
@@ -163,15 +163,15 @@ class ContainmentTest {
 
         quarantines("eventful", "deriving events");
         var published =
-                ask("service", "create", "--name", "published_web", "-p", FreePorts.next() + ":80", TestImages.IDLE);
+                query("service", "create", "--name", "published_web", "-p", FreePorts.next() + ":80", TestImages.IDLE);
 
         assertThat(published.code()).as(published.all()).isEqualTo(4);
         assertThat(published.errors()).contains("service published_web is quarantined");
         succeeds(deploy("bystander", "beside-shared"));
         isRemoved("eventful");
-        succeeds(ask("service", "rm", "published_web"));
+        succeeds(query("service", "rm", "published_web"));
         Await.until(
-                "no quarantine is left", LIMIT, () -> !ask("doctor").output().contains("quarantined"));
+                "no quarantine is left", LIMIT, () -> !query("doctor").output().contains("quarantined"));
     }
 
     @Test
@@ -188,10 +188,10 @@ class ContainmentTest {
         restartAll("--safe-mode");
 
         for (var manager : MANAGERS) {
-            assertThat(succeeds(manager.ask("ls")).output()).contains("fatal", "bystander");
+            assertThat(succeeds(manager.query("ls")).output()).contains("fatal", "bystander");
         }
         var passphrase = Files.writeString(root.resolve("passphrase"), "a long enough passphrase");
-        succeeds(ask(
+        succeeds(query(
                 "cluster",
                 "backup",
                 "-o",
@@ -199,8 +199,8 @@ class ContainmentTest {
                 "--passphrase-file",
                 passphrase.toString()));
         assertThat(deploy("bystander", "refused").errors()).contains("safe mode");
-        assertThat(ask("doctor").output()).contains("safe mode of");
-        succeeds(ask("rm", "fatal"));
+        assertThat(query("doctor").output()).contains("safe mode of");
+        succeeds(query("rm", "fatal"));
         assertThat(containers("fatal")).hasSize(1);
 
         restartAll();
@@ -219,7 +219,7 @@ class ContainmentTest {
         var follower = MANAGERS.getLast().equals(leader) ? MANAGERS.get(1) : MANAGERS.getLast();
         BugPlanter.arm(armed(MANAGERS.indexOf(follower)), Map.of(Site.APPLY, "unappliable"));
 
-        succeeds(leader.ask(new byte[] {1}, "config", "create", "unappliable", "-"));
+        succeeds(leader.query(new byte[] {1}, "config", "create", "unappliable", "-"));
 
         Await.until("the follower stops", LIMIT, () -> !follower.daemonRuns());
         assertThat(Files.readString(follower.daemonLog())).contains("cannot apply Raft log entry ");
@@ -242,25 +242,25 @@ class ContainmentTest {
             Await.until(
                     "ps shows the quarantine",
                     LIMIT,
-                    () -> manager.ask("ps", stack).errors().contains(summary(stack, activity)));
+                    () -> manager.query("ps", stack).errors().contains(summary(stack, activity)));
             assertThat(metrics(index)).contains("stackctl_quarantined{kind=\"stack\",name=\"" + stack + "\"} 1.0");
         }
         var follower = MANAGERS.getLast().equals(leader()) ? MANAGERS.get(1) : MANAGERS.getLast();
-        var doctor = follower.ask("doctor");
+        var doctor = follower.query("doctor");
         assertThat(doctor.code()).isEqualTo(1);
         assertThat(doctor.output()).contains("stack " + stack, "quarantined: internal error while " + activity);
-        assertThat(follower.ask("events", "--format", "{{.Type}} {{.Event}} {{.Name}}")
+        assertThat(follower.query("events", "--format", "{{.Type}} {{.Event}} {{.Name}}")
                         .output())
                 .contains("stack quarantine " + stack);
         assertThat(Files.readString(leader().daemonLog())).contains(summary(stack, activity));
     }
 
     private static void isRemoved(String stack) {
-        succeeds(ask("rm", "--timeout", "40s", stack));
+        succeeds(query("rm", "--timeout", "40s", stack));
         Await.until("no container is left", LIMIT, () -> containers(stack).isEmpty());
-        assertThat(ask("ls").output()
-                        + ask("network", "ls").output()
-                        + ask("secret", "ls").output())
+        assertThat(query("ls").output()
+                        + query("network", "ls").output()
+                        + query("secret", "ls").output())
                 .doesNotContain(stack);
     }
 
@@ -288,7 +288,7 @@ class ContainmentTest {
                 "a leader",
                 LIMIT,
                 () -> MANAGERS.stream()
-                        .filter(manager -> manager.ask("node", "ls", "--format", "{{.Self}} {{.ManagerStatus}}")
+                        .filter(manager -> manager.query("node", "ls", "--format", "{{.Self}} {{.ManagerStatus}}")
                                 .output()
                                 .contains("true Leader"))
                         .findFirst());
@@ -318,7 +318,7 @@ class ContainmentTest {
     }
 
     private static Ended deploy(String stack, String marker) throws IOException {
-        return ask("deploy", "--resolve-image", "never", "--timeout", "40s", "-c", file(stack, marker), stack);
+        return query("deploy", "--resolve-image", "never", "--timeout", "40s", "-c", file(stack, marker), stack);
     }
 
     /** The marker is in the service's spec and in its secret. */
@@ -339,8 +339,8 @@ class ContainmentTest {
                 .toString();
     }
 
-    private static Ended ask(String... arguments) {
-        return MANAGERS.getFirst().ask(arguments);
+    private static Ended query(String... arguments) {
+        return MANAGERS.getFirst().query(arguments);
     }
 
     private static Ended succeeds(Ended command) {

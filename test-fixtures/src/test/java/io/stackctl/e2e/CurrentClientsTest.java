@@ -109,7 +109,7 @@ class CurrentClientsTest {
     @BeforeAll
     void start() throws IOException {
         cluster = LabCluster.found(1, 1);
-        directory = Files.createDirectories(cluster.member(1).host().folder().resolve("clients"));
+        directory = Files.createDirectories(cluster.member(1).host().directory().resolve("clients"));
         manager = new CurrentClients(cluster.member(1), directory);
         worker = new CurrentClients(cluster.member(2), directory);
     }
@@ -291,7 +291,7 @@ class CurrentClientsTest {
                 manager.docker("network rm during");
             } finally {
                 engine.start();
-                engine.awaitAnswer();
+                engine.awaitResponse();
             }
             manager.docker("volume create after");
             await("the engine's events resume", () -> read(output).contains("create,after"));

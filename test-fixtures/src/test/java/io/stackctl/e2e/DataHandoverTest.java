@@ -37,27 +37,27 @@ class DataHandoverTest {
         assertThat(writers("postgres")).containsExactly("db", "broken", "db", "postgres");
 
         var file = write("postgres", "pgdata", WRITER);
-        assertThat(NODE.machine()
-                        .ask("diff", "-o", "markdown", "-c", file, "handover")
+        assertThat(NODE.host()
+                        .query("diff", "-o", "markdown", "-c", file, "handover")
                         .output())
                 .contains("#### Data that services can no longer reach", "! handover_postgres:/data");
         var recovery = JsonMapper.shared()
-                .readTree(NODE.machine()
-                        .ask("diff", "-o", "json", "-c", file, "handover")
+                .readTree(NODE.host()
+                        .query("diff", "-o", "json", "-c", file, "handover")
                         .output())
                 .at("/data_loss/0/recovery")
                 .asString();
         assertThat(good(deploy("postgres", "pgdata", WRITER, "--quiet")).errors())
                 .contains("Data that services can no longer reach:", "remains in volume handover_data", recovery);
-        good(NODE.machine().shell(recovery));
+        good(NODE.host().shell(recovery));
         assertThat(writers("postgres")).containsExactly("db", "broken", "db", "postgres");
 
-        good(NODE.machine().ask("rm", "--volumes", "--yes", "handover"));
+        good(NODE.host().query("rm", "--volumes", "--yes", "handover"));
     }
 
     /** The services in the order in which they wrote. Two writers at once would alternate. */
     private static List<String> writers(String service) {
-        return good(NODE.machine().ask("exec", "handover_" + service, "uniq", "/data/rows"))
+        return good(NODE.host().query("exec", "handover_" + service, "uniq", "/data/rows"))
                 .output()
                 .lines()
                 .toList();
@@ -67,11 +67,11 @@ class DataHandoverTest {
             throws IOException {
         var arguments = new ArrayList<>(List.of("deploy", "-c", write(service, volume, script), "handover"));
         arguments.addAll(List.of(options));
-        return NODE.machine().ask(arguments.toArray(String[]::new));
+        return NODE.host().query(arguments.toArray(String[]::new));
     }
 
     private static String write(String service, String volume, String script) throws IOException {
-        return NODE.machine()
+        return NODE.host()
                 .write("handover.yml", """
                 services:
                   %1$s:

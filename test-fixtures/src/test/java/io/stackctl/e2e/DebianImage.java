@@ -31,10 +31,10 @@ final class DebianImage {
 
     /** Creates the image's file system on the host. The next call with the same packages overwrites it. */
     static Path archive(Host first, PackageLayer packages, String moreFiles, String... programs) {
-        var folder = first.folder().resolve(packages.name());
-        var archive = first.folder().resolve(packages.name() + ".tar");
-        first.run("mkdir -p '" + folder + "'\n"
-                + packages.within(folder, """
+        var directory = first.directory().resolve(packages.name());
+        var archive = first.directory().resolve(packages.name() + ".tar");
+        first.run("mkdir -p '" + directory + "'\n"
+                + packages.within(directory, """
 rm -rf /image
 mkdir -p /image/bin /image/etc /image/tmp
 cp %1$s /image/bin/busybox

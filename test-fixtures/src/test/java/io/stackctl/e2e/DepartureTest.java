@@ -41,7 +41,7 @@ class DepartureTest {
     }
 
     @Test
-    void aNodeThatIsRemovedWhileItIsUpEndsWhatItRunsAndSaysSo() {
+    void aNodeThatIsRemovedWhileItIsUpEndsWhatItRunsAndReportsIt() {
         try (var manager = daemon("m");
                 var worker = daemon("w")) {
             together(manager, worker);
@@ -51,7 +51,7 @@ class DepartureTest {
 
             awaitNothing(worker);
             assertThat(worker.good("info")).contains("Swarm: inactive", REMOVED, "stackctl swarm join");
-            assertThat(worker.ask("node", "ls").err()).startsWith(REMOVED);
+            assertThat(worker.query("node", "ls").err()).startsWith(REMOVED);
             worker.stop();
             worker.start();
             assertThat(worker.good("info")).contains(REMOVED);
@@ -65,7 +65,7 @@ class DepartureTest {
     }
 
     @Test
-    void aNodeThatWasAwayWhenItWasRemovedHearsOfItWhenItIsBack() {
+    void aNodeThatWasUnreachableWhenItWasRemovedLearnsOfItWhenItIsBack() {
         try (var manager = daemon("m");
                 var worker = daemon("w")) {
             together(manager, worker);
@@ -104,13 +104,13 @@ class DepartureTest {
     }
 
     @Test
-    void aLeaveThatTheEngineHoldsUpGoesOnWhenItIsBackAlsoInAnotherLifeOfTheDaemon() {
+    void aLeaveThatTheEngineHoldsUpContinuesWhenItIsBackAlsoInAnotherLifeOfTheDaemon() {
         try (var manager = daemon("m");
                 var worker = daemon("w")) {
             together(manager, worker);
             worker.engine().silent(true);
 
-            var held = worker.ask("swarm", "leave");
+            var held = worker.query("swarm", "leave");
             assertThat(held.code()).as(held.all()).isEqualTo(1);
             assertThat(held.err())
                     .contains(
@@ -123,7 +123,7 @@ class DepartureTest {
                     LIMIT,
                     () -> worker.good("info").contains("cannot reach the Docker Engine at idle"));
             var token = manager.good("swarm", "join-token", "-q", "worker");
-            assertThat(worker.ask("swarm", "join", "--token", token, manager.address())
+            assertThat(worker.query("swarm", "join", "--token", token, manager.address())
                             .err())
                     .contains("cannot reach the Docker Engine at idle");
 
@@ -141,9 +141,9 @@ class DepartureTest {
             together(manager, worker);
             var id = worker.id();
             worker.engine().silent(true);
-            assertThat(worker.ask("swarm", "leave", "--force").err())
+            assertThat(worker.query("swarm", "leave", "--force").err())
                     .contains("WARNING: cannot reach the Docker Engine at idle", "The daemon will keep retrying");
-            assertThat(worker.ask("swarm", "leave", "--force").err())
+            assertThat(worker.query("swarm", "leave", "--force").err())
                     .contains("docker rm -f $(docker ps -aq --filter label=io.stackctl.node=" + id + ")");
             assertThat(worker.good("info")).contains("Swarm: inactive").doesNotContain("Error");
             worker.engine().silent(false);
@@ -152,7 +152,7 @@ class DepartureTest {
 
     /** For example, a shell whose working directory is in the mount. */
     @Test
-    void aBusyMountHoldsNobodyUp() throws IOException {
+    void aBusyMountHoldsNothingUp() throws IOException {
         try (var manager = daemon("m")) {
             manager.init();
             var secrets = manager.data().resolveSibling("run/secrets");

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 class DeployGuaranteesTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
-    private static Installation machine;
+    private static Installation host;
     private static TestEngine engine;
 
     @TempDir
@@ -43,12 +43,12 @@ class DeployGuaranteesTest {
     @BeforeAll
     static void start() throws IOException {
         engine = TestEngine.start(EngineOptions.withLiveRestore());
-        machine = Installation.founded(root, engine.host());
+        host = Installation.founded(root, engine.host());
     }
 
     @AfterAll
     static void stop() {
-        machine.close();
+        host.close();
         engine.close();
     }
 
@@ -57,14 +57,14 @@ class DeployGuaranteesTest {
         deployed("whole", fiveServices(TestImages.IDLE, "true"), "one");
         var before = containers("whole");
 
-        machine.write("settings.txt", "two");
-        machine.write("whole.yml", fiveServices(TestImages.IDLE_2, "echo the well is dry; exit 1"));
-        var running = machine.start("deploy", "-c", "whole.yml", "whole");
+        host.write("settings.txt", "two");
+        host.write("whole.yml", fiveServices(TestImages.IDLE_2, "echo the well is dry; exit 1"));
+        var running = host.start("deploy", "-c", "whole.yml", "whole");
         Await.until(
                 "the rollback has started", LIMIT, () -> running.errorsSoFar().contains("rolling back"));
-        machine.killDaemon();
-        machine.restartDaemon();
-        var ended = machine.end(running);
+        host.killDaemon();
+        host.restartDaemon();
+        var ended = host.end(running);
 
         assertThat(ended.code()).as(ended.all()).isEqualTo(3);
         assertThat(ended.errors()).contains("whole/s4", "FAILED task 1", "the well is dry", "was rolled back");
@@ -75,7 +75,7 @@ class DeployGuaranteesTest {
         assertThat(images("whole").values()).containsOnly(TestImages.IDLE);
         assertThat(settings("whole_s5")).isEqualTo("one");
         assertThat(containers("whole")).containsEntry("whole_s4.1", before.get("whole_s4.1"));
-        var history = machine.ask("history", "whole").output();
+        var history = host.query("history", "whole").output();
         assertThat(history).containsPattern("(?m)^3 .*settled").containsPattern("(?m)^2 .*failed");
     }
 
@@ -109,7 +109,7 @@ class DeployGuaranteesTest {
                     image: %s
                     deploy: {replicas: 0}
                 """.formatted(TestImages.EXIT, TestImages.IDLE), "");
-        assertThat(machine.ask("ps", "done").output()).contains("done_migrate.1", "Complete");
+        assertThat(host.query("ps", "done").output()).contains("done_migrate.1", "Complete");
     }
 
     @Test
@@ -122,7 +122,7 @@ class DeployGuaranteesTest {
                 """.formatted(TestImages.IDLE), "");
         assertThat(refused.code()).as(refused.all()).isEqualTo(6);
         assertThat(refused.errors()).contains("nowhere_web", "node.labels.disk", hostname());
-        assertThat(machine.ask("ls", "--format", "{{.Name}}").output()).doesNotContain("nowhere");
+        assertThat(host.query("ls", "--format", "{{.Name}}").output()).doesNotContain("nowhere");
     }
 
     @Test
@@ -132,25 +132,25 @@ class DeployGuaranteesTest {
         deployed("plan", web("labels: {color: green}"), "");
         assertThat(containers("plan")).isEqualTo(before);
 
-        machine.write(
+        host.write(
                 "plan.yml",
                 "services:\n  web:\n    x-drain: 0s\n    deploy: {labels: {color: green}, update_config: {monitor: 500ms}}\n"
                         + "    stop_grace_period: 1s\n    image: " + TestImages.IDLE + "\n");
-        var reordered = machine.run("diff", "--exit-code", "-c", "plan.yml", "plan");
+        var reordered = host.run("diff", "--exit-code", "-c", "plan.yml", "plan");
         assertThat(reordered.code()).as(reordered.all()).isZero();
-        machine.write("exported.yml", machine.ask("export", "plan").output());
-        var exported = machine.run("diff", "--exit-code", "-c", "exported.yml", "plan");
+        host.write("exported.yml", host.query("export", "plan").output());
+        var exported = host.run("diff", "--exit-code", "-c", "exported.yml", "plan");
         assertThat(exported.code()).as(exported.all()).isZero();
 
-        machine.write("plan.yml", web("labels: {color: red}"));
-        var reviewed = machine.run("diff", "-o", "json", "-c", "plan.yml", "plan");
+        host.write("plan.yml", web("labels: {color: red}"));
+        var reviewed = host.run("diff", "-o", "json", "-c", "plan.yml", "plan");
         var id = Pattern.compile("\"plan\":\\s*\"([0-9a-f]+)\"").matcher(reviewed.output());
         assertThat(id.find()).as(reviewed.all()).isTrue();
         deployed("plan", web("labels: {color: black}"), "");
-        machine.write("plan.yml", web("labels: {color: red}"));
-        var stale = machine.run("deploy", "--plan", id.group(1), "-c", "plan.yml", "plan");
+        host.write("plan.yml", web("labels: {color: red}"));
+        var stale = host.run("deploy", "--plan", id.group(1), "-c", "plan.yml", "plan");
         assertThat(stale.code()).as(stale.all()).isEqualTo(7);
-        assertThat(machine.ask("history", "plan").output()).doesNotContainPattern("(?m)^4 ");
+        assertThat(host.query("history", "plan").output()).doesNotContainPattern("(?m)^4 ");
         assertThat(containers("plan")).isEqualTo(before);
     }
 
@@ -160,7 +160,7 @@ class DeployGuaranteesTest {
     }
 
     @Test
-    void whoEditsAConfigAndDeploysHasItInTheServicesThatUseItAndOnlyTheyRoll() throws Exception {
+    void aClientThatEditsAConfigAndDeploysHasItInTheServicesThatUseItAndOnlyTheyRoll() throws Exception {
         var file = """
                 services:
                   reader:
@@ -185,37 +185,37 @@ class DeployGuaranteesTest {
     }
 
     @Test
-    void ofTwoToolsAtOneStackTheSecondWaitsAndADeadOneHoldsNothing() throws Exception {
-        machine.write("locked.yml", """
+    void ofTwoClientsAtOneStackTheSecondWaitsAndADeadOneHoldsNothing() throws Exception {
+        host.write("locked.yml", """
                 services:
                   web:
                     image: %s
                     healthcheck: {test: ["CMD", "false"], interval: 1s, retries: 1000}
                 """.formatted(TestImages.IDLE));
-        var first = machine.start("deploy", "-c", "locked.yml", "locked");
+        var first = host.start("deploy", "-c", "locked.yml", "locked");
         Await.until(
                 "the first deploy is in progress",
                 LIMIT,
                 () -> first.errorsSoFar().contains("revision 1"));
 
-        var impatient = machine.run("deploy", "--lock-wait", "0", "-c", "locked.yml", "locked");
+        var impatient = host.run("deploy", "--lock-wait", "0", "-c", "locked.yml", "locked");
         assertThat(impatient.code()).as(impatient.all()).isEqualTo(7);
         assertThat(impatient.errors()).contains("stack locked is locked by ", " (deploy) since ");
 
-        machine.write("locked.yml", web("labels: {}"));
-        var second = machine.start("deploy", "-c", "locked.yml", "locked");
+        host.write("locked.yml", web("labels: {}"));
+        var second = host.start("deploy", "-c", "locked.yml", "locked");
         Await.until(
                 "the second deploy is waiting",
                 LIMIT,
                 () -> second.errorsSoFar().contains("waiting: stack locked"));
         first.process().destroyForcibly().waitFor();
-        var ended = machine.end(second);
+        var ended = host.end(second);
         assertThat(ended.code()).as(ended.all()).isZero();
     }
 
     @Test
-    void anInterruptedDeploySaysHowToFollowItAndLeavesItsReport() throws Exception {
-        machine.write("long.yml", """
+    void anInterruptedDeployReportsHowToFollowItAndLeavesItsReport() throws Exception {
+        host.write("long.yml", """
                 services:
                   web:
                     image: %s
@@ -223,11 +223,11 @@ class DeployGuaranteesTest {
                     healthcheck: {test: ["CMD", "false"], interval: 1s, retries: 1000}
                 """.formatted(TestImages.IDLE));
         var report = root.resolve("report.xml");
-        var running = machine.start("deploy", "--report", "junit=" + report, "-c", "long.yml", "long");
+        var running = host.start("deploy", "--report", "junit=" + report, "-c", "long.yml", "long");
         Await.until(
                 "the deploy is in progress", LIMIT, () -> running.errorsSoFar().contains("revision 1"));
         var waiting = root.resolve("waiting.xml");
-        var second = machine.start("deploy", "--report", "junit=" + waiting, "-c", "long.yml", "long");
+        var second = host.start("deploy", "--report", "junit=" + waiting, "-c", "long.yml", "long");
         Await.until(
                 "the second deploy is waiting",
                 LIMIT,
@@ -249,7 +249,7 @@ class DeployGuaranteesTest {
     private static Installation.Ended interrupted(Installation.Running running) throws Exception {
         // Uses the shell's built-in kill, because the host may lack the program.
         Commands.run("/bin/sh", "-c", "kill -INT " + running.pid());
-        return machine.end(running);
+        return host.end(running);
     }
 
     private static void deployed(String stack, String text, String settings) throws IOException {
@@ -258,9 +258,9 @@ class DeployGuaranteesTest {
     }
 
     private static Installation.Ended deploy(String stack, String text, String settings) throws IOException {
-        machine.write("settings.txt", settings);
-        machine.write(stack + ".yml", text);
-        return machine.run("deploy", "-c", stack + ".yml", stack);
+        host.write("settings.txt", settings);
+        host.write(stack + ".yml", text);
+        return host.run("deploy", "-c", stack + ".yml", stack);
     }
 
     /** The IDs of a stack's running containers, by task name. */
@@ -302,6 +302,6 @@ class DeployGuaranteesTest {
     }
 
     private static String hostname() {
-        return machine.ask("node", "ls", "--format", "{{.Hostname}}").output().strip();
+        return host.query("node", "ls", "--format", "{{.Hostname}}").output().strip();
     }
 }

@@ -40,9 +40,9 @@ class DeployRoleOnNodesTest {
         manager = Installation.founded(root, "unix://" + root.resolve("no-engine.sock"));
         worker = Installation.alone(root, engine.host());
         succeeds(worker.join(
-                manager.ask("swarm", "join-token", "-q", "worker").output().strip(), manager.address()));
+                manager.query("swarm", "join-token", "-q", "worker").output().strip(), manager.address()));
         var certificate = root.resolve("ci.pem").toString();
-        succeeds(manager.ask(
+        succeeds(manager.query(
                 "swarm",
                 "client",
                 "create",
@@ -100,7 +100,7 @@ class DeployRoleOnNodesTest {
         assertThat(engine.client().listContainersCmd().withShowAll(true).exec())
                 .noneMatch(container -> container.getNames()[0].contains("shop_manual"));
 
-        assertThat(manager.ask("doctor").output())
+        assertThat(manager.query("doctor").output())
                 .contains("service shop_agent uses the host path " + host)
                 .doesNotContain("service shop_web uses");
     }
@@ -125,7 +125,7 @@ class DeployRoleOnNodesTest {
 
     @Test
     void theNamesOfAnotherStackStayItsOwn() throws IOException {
-        succeeds(manager.ask("network", "create", "--driver", "overlay", "proxy"));
+        succeeds(manager.query("network", "create", "--driver", "overlay", "proxy"));
         succeeds(deploy(Map.of(), "blog", service("web", TestImages.ECHO, "networks: [proxy]") + PROXY));
         var aliased = service("web", TestImages.ECHO_2, "networks: {proxy: {aliases: [blog_web]}}") + PROXY;
 
@@ -135,7 +135,7 @@ class DeployRoleOnNodesTest {
                 "--allow prefix=wiki");
 
         succeeds(deploy(Map.of(), "mail", aliased));
-        var versions = manager.ask(
+        var versions = manager.query(
                 "exec", "mail_web", "sh", "-c", "for i in 1 2 3 4 5 6; do wget -qO- http://blog_web/version; done");
         assertThat(versions.output().lines()).as(versions.all()).hasSize(6).containsOnly("1");
     }

@@ -114,7 +114,7 @@ class DeployRoleTest {
                 Await.until(
                         "an admin is told",
                         LocalDaemon.LIMIT,
-                        () -> manager.ask(command).err().contains("does not exist"));
+                        () -> manager.query(command).err().contains("does not exist"));
                 var refused = CliRun.with(ci, command);
                 assertNeeds(refused, "bind=" + missing);
                 assertThat(refused.all()).doesNotContain("does not exist");
@@ -128,7 +128,7 @@ class DeployRoleTest {
             manager.init();
             manager.good(deploy(PLAIN, "bank"));
             manager.good("network", "create", "--driver", "overlay", "proxy");
-            assertThat(manager.tell("x", "secret", "create", "bank_key", "-").code())
+            assertThat(manager.send("x", "secret", "create", "bank_key", "-").code())
                     .isZero();
             var certificate = root.resolve("ci.pem").toString();
             manager.good(

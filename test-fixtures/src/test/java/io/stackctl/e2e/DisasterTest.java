@@ -52,25 +52,25 @@ class DisasterTest {
                 "cluster",
                 "backup",
                 "-o",
-                manager.host().folder().resolve(file).toString(),
+                manager.host().directory().resolve(file).toString(),
                 "--passphrase-file",
                 "-");
     }
 
-    private static CliRun restore(Member machine, Member source, String file, String passphrase) {
-        return machine.runWith(
+    private static CliRun restore(Member host, Member source, String file, String passphrase) {
+        return host.runWith(
                 passphrase,
                 "cluster",
                 "restore",
                 "--advertise-addr",
-                machine.address(),
+                host.address(),
                 "--passphrase-file",
                 "-",
-                source.host().folder().resolve(file).toString());
+                source.host().directory().resolve(file).toString());
     }
 
     @Test
-    void aManagerThatIsLeftAloneGoesOnWithTheStacksAndTheirContainers() {
+    void aManagerThatIsLeftAloneContinuesWithTheStacksAndTheirContainers() {
         try (var cluster = LabCluster.found(2, 1)) {
             var lost = cluster.member(1);
             var survivor = cluster.member(2);
@@ -151,7 +151,7 @@ class DisasterTest {
 
     @Test
     @Tag("e2e")
-    void aClusterWhoseManagersAreAllLostComesBackFromABackupOnItsAddressAndOnANewMachine() {
+    void aClusterWhoseManagersAreAllLostComesBackFromABackupOnItsAddressAndOnANewHost() {
         try (var cluster = new LabCluster(Lab.start(3), 1)) {
             AotCaches.make();
             cluster.members().forEach(Member::startDaemon);

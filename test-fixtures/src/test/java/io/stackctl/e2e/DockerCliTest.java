@@ -38,17 +38,17 @@ class DockerCliTest {
             """;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private LocalDaemon daemon;
 
     @BeforeEach
     void start() throws IOException {
-        daemon = new LocalDaemon(folder, "m");
+        daemon = new LocalDaemon(directory, "m");
         daemon.init();
-        Files.writeString(folder.resolve("stack.yml"), STACK);
-        Files.writeString(folder.resolve("key"), "secret");
-        Files.writeString(folder.resolve("page"), "hello");
+        Files.writeString(directory.resolve("stack.yml"), STACK);
+        Files.writeString(directory.resolve("key"), "secret");
+        Files.writeString(directory.resolve("page"), "hello");
     }
 
     @AfterEach
@@ -57,15 +57,15 @@ class DockerCliTest {
     }
 
     private Path socket() {
-        return folder.resolve("m").resolve("run").resolve("docker.sock");
+        return directory.resolve("m").resolve("run").resolve("docker.sock");
     }
 
     private DockerTool.Run run(String... arguments) {
-        return new DockerTool(socket(), folder).run(arguments);
+        return new DockerTool(socket(), directory).run(arguments);
     }
 
     private String docker(String... arguments) {
-        return new DockerTool(socket(), folder).good(arguments);
+        return new DockerTool(socket(), directory).good(arguments);
     }
 
     private void deploy() {
@@ -113,7 +113,7 @@ class DockerCliTest {
     }
 
     @Test
-    void aStackOfDockersToolIsOneOfOurs() throws Exception {
+    void aStackOfDockersCliIsOneOfOurs() throws Exception {
         deploy();
         awaitServices("shop_cache 1/1, shop_web 2/2");
         awaitHistory("1 settled docker stack deploy");
@@ -121,13 +121,13 @@ class DockerCliTest {
         assertThat(daemon.good("ps", "-q", "shop").lines()).hasSize(3);
         assertThat(daemon.good("services", "--format", "{{.Name}}", "shop").lines())
                 .containsExactly("shop_cache", "shop_web");
-        var diff = daemon.ask(
+        var diff = daemon.query(
                 "diff",
                 "--exit-code",
                 "--resolve-image",
                 "never",
                 "-c",
-                folder.resolve("stack.yml").toString(),
+                directory.resolve("stack.yml").toString(),
                 "shop");
         assertThat(diff.code()).as(diff.all()).isZero();
 
@@ -136,7 +136,7 @@ class DockerCliTest {
         docker("service", "scale", "--detach", "shop_web=3");
         assertThat(daemon.good("history", "-q", "shop")).isEqualTo("1");
 
-        Files.writeString(folder.resolve("stack.yml"), STACK.replace("shop/web:1", "shop/web:2"));
+        Files.writeString(directory.resolve("stack.yml"), STACK.replace("shop/web:1", "shop/web:2"));
         deploy();
         awaitHistory("2 settled docker stack deploy", "1 settled docker stack deploy");
         daemon.good("rollback", "shop");
@@ -153,9 +153,9 @@ class DockerCliTest {
     @Test
     void labelsOfSecretsAndConfigsChange() throws Exception {
         deploy();
-        var labelled = STACK.replace("{file: key}", "{file: key, labels: {team: a}}")
+        var labeled = STACK.replace("{file: key}", "{file: key, labels: {team: a}}")
                 .replace("{file: page}", "{file: page, labels: {team: b}}");
-        Files.writeString(folder.resolve("stack.yml"), labelled);
+        Files.writeString(directory.resolve("stack.yml"), labeled);
         deploy();
         assertThat(docker("secret", "inspect", "--format", "{{.Spec.Labels.team}}", "shop_key"))
                 .isEqualTo("a");
@@ -199,23 +199,23 @@ class DockerCliTest {
 
     @Test
     void aWorkerSendsTheCallerToAManagerAndEachManagerServes() {
-        try (var worker = new LocalDaemon(folder, "w");
-                var other = new LocalDaemon(folder, "o")) {
+        try (var worker = new LocalDaemon(directory, "w");
+                var other = new LocalDaemon(directory, "o")) {
             worker.join(daemon, "worker");
             other.join(daemon, "manager");
-            var refused = new DockerTool(folder.resolve("w/run/docker.sock"), folder).run("service", "ls");
+            var refused = new DockerTool(directory.resolve("w/run/docker.sock"), directory).run("service", "ls");
             assertThat(refused.code()).isEqualTo(1);
             assertThat(refused.text())
                     .contains(
                             "This node is not a swarm manager. Worker nodes can't be used to view or modify cluster state.");
-            var follower = new DockerTool(folder.resolve("o/run/docker.sock"), folder);
+            var follower = new DockerTool(directory.resolve("o/run/docker.sock"), directory);
             Await.until(
                     "the other manager serves requests",
                     LocalDaemon.LIMIT,
                     () -> follower.run("service", "ls").code() == 0);
             follower.good("service", "create", "--detach", "--no-resolve-image", "--name", "web", "a:1");
             assertThat(docker("service", "ls", "--format", "{{.Name}}")).isEqualTo("web");
-            other.ask("swarm", "leave", "--force");
+            other.query("swarm", "leave", "--force");
         }
     }
 
@@ -235,13 +235,13 @@ class DockerCliTest {
     }
 
     private JsonNode get(String target) throws IOException {
-        var answer = new ApiSocket(socket()).get(target);
-        assertThat(answer.status()).as(target).isEqualTo(200);
-        return answer.body();
+        var response = new ApiSocket(socket()).get(target);
+        assertThat(response.status()).as(target).isEqualTo(200);
+        return response.body();
     }
 
     @Test
-    void answersHaveTheFieldsThatDockersHave() throws Exception {
+    void responsesHaveTheFieldsThatDockersHave() throws Exception {
         deploy();
         docker(
                 "service",

@@ -63,16 +63,16 @@ class DockerClientsTest {
             """;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private LocalDaemon daemon;
     private Path socket;
 
     @BeforeEach
     void start() {
-        daemon = new LocalDaemon(folder, "m");
+        daemon = new LocalDaemon(directory, "m");
         daemon.init();
-        socket = folder.resolve("m").resolve("run").resolve("docker.sock");
+        socket = directory.resolve("m").resolve("run").resolve("docker.sock");
     }
 
     @AfterEach
@@ -81,8 +81,8 @@ class DockerClientsTest {
     }
 
     private String run(List<String> command) throws Exception {
-        var builder = new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true);
-        builder.environment().put("HOME", folder.toString());
+        var builder = new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true);
+        builder.environment().put("HOME", directory.toString());
         var process = builder.start();
         process.getOutputStream().close();
         var text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
@@ -97,7 +97,7 @@ class DockerClientsTest {
     }
 
     @Test
-    void ansibleMakesAServiceOnce() throws Exception {
+    void ansibleCreatesAServiceOnce() throws Exception {
         var service = "docker_host=unix://" + socket
                 + " api_version=1.41 name=web image=shop/web:1 replicas=2 resolve_image=no";
         assertThat(ansible("docker_swarm_service", service)).contains("\"changed\": true");
@@ -116,7 +116,7 @@ class DockerClientsTest {
          "restart_config": {"condition": "any", "delay": "5s"}, "stop_grace_period": "10s",
          "update_config": {"parallelism": 1, "order": "stop-first"}}
         """.replace("SOCKET", socket.toString());
-        Files.writeString(folder.resolve("play.yml"), """
+        Files.writeString(directory.resolve("play.yml"), """
         - hosts: localhost
           gather_facts: false
           tasks:
@@ -142,19 +142,19 @@ class DockerClientsTest {
 
     @Test
     void prometheusDiscoversServicesTasksAndNodes() throws Exception {
-        var docker = new DockerTool(socket, folder);
+        var docker = new DockerTool(socket, directory);
         docker.good("network", "create", "--driver", "overlay", "front");
         docker.good(
                 "service", "create", "--detach", "--no-resolve-image", "--name", "web", "--network", "front", "a:1");
-        Files.writeString(folder.resolve("prometheus.yml"), PROMETHEUS.replace("SOCKET", socket.toString()));
+        Files.writeString(directory.resolve("prometheus.yml"), PROMETHEUS.replace("SOCKET", socket.toString()));
         int port = FreePorts.next();
         var command = new ArrayList<>(List.of(Commands.path("prometheus", "prometheus")));
         command.addAll(List.of("--config.file=prometheus.yml", "--storage.tsdb.path=data"));
         command.add("--web.listen-address=127.0.0.1:" + port);
         var process = new ProcessBuilder(command)
-                .directory(folder.toFile())
+                .directory(directory.toFile())
                 .redirectErrorStream(true)
-                .redirectOutput(folder.resolve("prometheus.log").toFile())
+                .redirectOutput(directory.resolve("prometheus.log").toFile())
                 .start();
         try (var http = HttpClient.newHttpClient()) {
             Await.until(
@@ -176,9 +176,9 @@ class DockerClientsTest {
         try {
             var request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/api/v1/targets"))
                     .build();
-            var answer =
+            var response =
                     http.send(request, HttpResponse.BodyHandlers.ofString()).body();
-            return List.of(answer.split("[,{}]", -1));
+            return List.of(response.split("[,{}]", -1));
         } catch (IOException notYet) {
             return List.of();
         } catch (InterruptedException e) {

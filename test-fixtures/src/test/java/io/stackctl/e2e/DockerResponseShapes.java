@@ -40,10 +40,10 @@ final class DockerResponseShapes {
     }
 
     /** Lists how a response, or each object of a list response, differs from Docker's. */
-    List<String> differences(String path, JsonNode answer) {
+    List<String> differences(String path, JsonNode response) {
         var found = new ArrayList<String>();
         var fields = paths.getOrDefault(path, Map.of());
-        (answer.isArray() ? answer : List.of(answer)).forEach(object -> compare(fields, "", object, found));
+        (response.isArray() ? response : List.of(response)).forEach(object -> compare(fields, "", object, found));
         return found.stream().distinct().map(one -> path + " " + one).toList();
     }
 

@@ -9,8 +9,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Runs the unmodified Docker CLI in the working directory {@code folder}. */
-public record DockerTool(Path socket, Path folder) {
+/** Runs the unmodified Docker CLI in the working directory {@code directory}. */
+public record DockerTool(Path socket, Path directory) {
     /** A finished command. {@code text} combines stdout and stderr. */
     public record Run(int code, String text) {}
 
@@ -27,7 +27,7 @@ public record DockerTool(Path socket, Path folder) {
     private Run run(List<String> command) {
         try {
             var process = new ProcessBuilder(command)
-                    .directory(folder.toFile())
+                    .directory(directory.toFile())
                     .redirectErrorStream(true)
                     .start();
             process.getOutputStream().close();
@@ -49,7 +49,7 @@ public record DockerTool(Path socket, Path folder) {
     /** Starts a long-running command that writes its output to the file. */
     public Process start(Path output, String... arguments) throws IOException {
         return new ProcessBuilder(command(arguments))
-                .directory(folder.toFile())
+                .directory(directory.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile())
                 .start();

@@ -26,13 +26,13 @@ class DockerWalkthroughTest {
     static final SharedNode SHARED = new SharedNode();
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private DockerTool docker;
 
     @BeforeEach
     void find() {
-        docker = new DockerTool(SHARED.machine().dockerSocket(), folder);
+        docker = new DockerTool(SHARED.host().dockerSocket(), directory);
     }
 
     private String good(String line) {
@@ -40,7 +40,7 @@ class DockerWalkthroughTest {
     }
 
     @Test
-    void aServiceIsMadeScaledUpdatedRolledBackAndRemoved() {
+    void aServiceIsCreatedScaledUpdatedRolledBackAndRemoved() {
         assertThat(good("service create --no-resolve-image --replicas 1 --update-monitor 500ms --name dockerworld "
                         + TestImages.IDLE))
                 .contains("overall progress: 1 out of 1 tasks")
@@ -86,7 +86,7 @@ class DockerWalkthroughTest {
 
     @Test
     void aStackIsWaitedForItsLogIsFollowedAndAContainerIsEntered() throws IOException {
-        Files.writeString(folder.resolve("stack.yml"), """
+        Files.writeString(directory.resolve("stack.yml"), """
                 version: "3.8"
                 services:
                   talker:
@@ -100,7 +100,7 @@ class DockerWalkthroughTest {
         assertThat(good("stack services --format {{.Name}}|{{.Replicas}} dockerstack"))
                 .isEqualTo("dockerstack_talker|2/2");
 
-        var log = folder.resolve("log");
+        var log = directory.resolve("log");
         var follower = docker.start(log, "service", "logs", "--follow", "--tail", "1", "dockerstack_talker");
         try {
             Await.until("both tasks have logged", LIMIT, () -> {
@@ -132,8 +132,8 @@ class DockerWalkthroughTest {
     void anImageIsBuiltSavedRemovedLoadedAndRun() throws IOException {
         var content = new byte[20 << 20];
         new Random(1).nextBytes(content);
-        Files.write(folder.resolve("content"), content);
-        Files.writeString(folder.resolve("Dockerfile"), """
+        Files.write(directory.resolve("content"), content);
+        Files.writeString(directory.resolve("Dockerfile"), """
                 FROM %s
                 COPY content /content
                 RUN busybox wc -c /content > /size
@@ -149,14 +149,14 @@ class DockerWalkthroughTest {
 
         assertThat(good("run --name built built:1 busybox cat /size")).isEqualTo(content.length + " /content");
         good("cp built:/content back");
-        assertThat(folder.resolve("back")).hasBinaryContent(content);
+        assertThat(directory.resolve("back")).hasBinaryContent(content);
         good("rm built");
         good("rmi built:1");
     }
 
     @Test
-    void eachOfManyClientsHearsWhatChanges() throws IOException {
-        Files.writeString(folder.resolve("page"), "hello");
+    void eachOfManyClientsLearnsWhatChanges() throws IOException {
+        Files.writeString(directory.resolve("page"), "hello");
         var followers = new ArrayList<EventFollower>();
         try {
             for (int number = 0; number < 300; number++) {
@@ -166,7 +166,7 @@ class DockerWalkthroughTest {
             Await.until(
                     "every client received the config event",
                     LIMIT,
-                    () -> followers.stream().allMatch(follower -> follower.heard("\"heard\"")));
+                    () -> followers.stream().allMatch(follower -> follower.received("\"heard\"")));
         } finally {
             followers.forEach(EventFollower::close);
             good("config rm heard");

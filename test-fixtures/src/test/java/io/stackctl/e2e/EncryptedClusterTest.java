@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 @Tag("cluster")
 class EncryptedClusterTest {
     @Test
-    void withoutWireguardItsTasksStayTogetherAndTheDeploySaysWhy() {
+    void withoutWireguardItsTasksStayTogetherAndTheDeployReportsWhy() {
         Assumptions.assumeFalse(Files.exists(Path.of("/sys/module/wireguard")), "this kernel has WireGuard");
         try (var cluster = LabCluster.found(Lab.start(2), 1)) {
             var first = cluster.member(1);

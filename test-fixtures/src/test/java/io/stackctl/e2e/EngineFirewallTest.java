@@ -26,7 +26,7 @@ class EngineFirewallTest {
     private final String busybox = Commands.path("busybox", "busybox-static");
 
     @Test
-    void everyMachineServesPublishedPortsWithTheTasksOfAll() {
+    void everyHostServesPublishedPortsWithTheTasksOfAll() {
         try (var cluster = LabCluster.found(Lab.start(2, List.of(), NFTABLES), 1)) {
             cluster.members().forEach(member -> member.host().setNetwork(WITHOUT_ROOM));
             cluster.deployed(cluster.member(1), "demo", """
@@ -40,22 +40,22 @@ class EngineFirewallTest {
                 Await.until(
                         "both tasks respond via " + member.name(),
                         LabCluster.LIMIT,
-                        () -> answers(cluster, member).size() == 2);
+                        () -> responds(cluster, member).size() == 2);
             }
             assertThat(cluster.member(1).run("doctor").all()).doesNotContain("--published-ports");
         }
     }
 
     /** The names of the containers that respond. */
-    private Set<String> answers(LabCluster cluster, Member asked) {
+    private Set<String> responds(LabCluster cluster, Member requested) {
         return IntStream.range(0, 4)
                 .mapToObj(_ -> cluster.lab().fabric().outside("""
                         printf 'GET /cgi-bin/client HTTP/1.0\\r\\n\\r\\n' | %s nc -w 5 %s 8080 | tail -n 1
                         """.formatted(
-                                busybox, asked.host().address())))
+                                busybox, requested.host().address())))
                 .flatMap(List::stream)
-                .filter(answer -> answer.matches("\\S+ [0-9.]+"))
-                .map(answer -> answer.replaceFirst(" .*", ""))
+                .filter(response -> response.matches("\\S+ [0-9.]+"))
+                .map(response -> response.replaceFirst(" .*", ""))
                 .collect(Collectors.toSet());
     }
 }

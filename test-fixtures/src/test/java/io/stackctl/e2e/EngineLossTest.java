@@ -44,7 +44,7 @@ class EngineLossTest {
     @TempDir
     static Path root;
 
-    private Installation machine;
+    private Installation host;
     private String file = "";
 
     @BeforeAll
@@ -59,40 +59,40 @@ class EngineLossTest {
 
     @BeforeEach
     void init() throws IOException {
-        machine = Installation.founded(root, engine.host());
-        var created = machine.ask("sesame".getBytes(StandardCharsets.US_ASCII), "secret", "create", "password", "-");
+        host = Installation.founded(root, engine.host());
+        var created = host.query("sesame".getBytes(StandardCharsets.US_ASCII), "secret", "create", "password", "-");
         assertThat(created.code()).as(created.all()).isZero();
-        file = machine.write("stack.yml", STACK).toString();
+        file = host.write("stack.yml", STACK).toString();
     }
 
     @AfterEach
     void leave() {
-        machine.close();
+        host.close();
         engine.clear();
     }
 
     @Test
-    void withoutAnEngineAStackWaitsAndSaysForWhat() {
+    void withoutAnEngineAStackWaitsAndReportsForWhat() {
         engine.kill();
         Await.until(
                 "the manager knows that the engine is down",
                 LIMIT,
-                () -> machine.ask("node", "ls", "--format", "{{.EngineVersion}}")
+                () -> host.query("node", "ls", "--format", "{{.EngineVersion}}")
                         .output()
                         .isBlank());
-        assertThat(machine.ask("info").all()).contains("cannot reach the Docker Engine");
+        assertThat(host.query("info").all()).contains("cannot reach the Docker Engine");
 
-        var waiting = machine.ask("deploy", "--detach", "-c", file, "demo");
+        var waiting = host.query("deploy", "--detach", "-c", file, "demo");
         assertThat(waiting.code()).as(waiting.all()).isZero();
         Await.until(
                 "the task waits for the engine",
                 LIMIT,
-                () -> machine.ask("ps", "--no-trunc", "demo")
+                () -> host.query("ps", "--no-trunc", "demo")
                         .output()
                         .contains("Docker Engine not responding on 1 node"));
 
         engine.boot();
-        var converged = machine.ask("deploy", "-c", file, "demo");
+        var converged = host.query("deploy", "-c", file, "demo");
         assertThat(converged.code()).as(converged.all()).isZero();
     }
 
@@ -104,7 +104,7 @@ class EngineLossTest {
         engine.kill();
         engine.boot();
 
-        var again = machine.ask("deploy", "-c", file, "demo");
+        var again = host.query("deploy", "-c", file, "demo");
         assertThat(again.code()).as(again.all()).isZero();
         assertThat(containers()).isEqualTo(before);
     }
@@ -114,18 +114,18 @@ class EngineLossTest {
         deployed();
         var before = containers();
 
-        machine.killDaemon();
-        machine.loseMemory();
+        host.killDaemon();
+        host.loseMemory();
         engine.crash();
         engine.boot();
-        machine.restartDaemon();
+        host.restartDaemon();
 
         Await.until(
                 "another container runs",
                 LIMIT,
                 () -> containers().stream().anyMatch(container -> !before.contains(container)));
-        machine.awaitDaemon();
-        var again = machine.ask("deploy", "-c", file, "demo");
+        host.awaitDaemon();
+        var again = host.query("deploy", "-c", file, "demo");
         assertThat(again.code()).as(again.all()).isZero();
         assertThat(containers())
                 .singleElement()
@@ -134,7 +134,7 @@ class EngineLossTest {
     }
 
     private void deployed() {
-        var deployed = machine.ask("deploy", "-c", file, "demo");
+        var deployed = host.query("deploy", "-c", file, "demo");
         assertThat(deployed.code()).as(deployed.all()).isZero();
     }
 

@@ -57,7 +57,7 @@ public final class EventFollower implements AutoCloseable {
     }
 
     /** Whether any event contained the text. */
-    public boolean heard(String word) {
+    public boolean received(String word) {
         return lines.stream().anyMatch(line -> line.contains(word));
     }
 

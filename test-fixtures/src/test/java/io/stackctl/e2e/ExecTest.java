@@ -23,7 +23,7 @@ class ExecTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
     private static TestEngine engine;
-    private static Installation machine;
+    private static Installation host;
 
     @TempDir
     static Path root;
@@ -31,11 +31,11 @@ class ExecTest {
     @BeforeAll
     static void deploy() throws IOException {
         engine = TestEngine.start(EngineOptions.withLiveRestore());
-        machine = Installation.founded(root, engine.host());
-        var deployed = machine.ask(
+        host = Installation.founded(root, engine.host());
+        var deployed = host.query(
                 "deploy",
                 "-c",
-                machine.write("stack.yml", """
+                host.write("stack.yml", """
                 services:
                   web:
                     image: %s
@@ -49,13 +49,13 @@ class ExecTest {
 
     @AfterAll
     static void stop() {
-        machine.close();
+        host.close();
         engine.close();
     }
 
     @Test
     void bothOutputsAndTheExitCodeAreTheCommandsOwn() {
-        var ended = machine.run(
+        var ended = host.run(
                 "exec",
                 "-e",
                 "GREETING=hello",
@@ -70,7 +70,7 @@ class ExecTest {
 
     @Test
     void aContainerThatIsNotHealthyYetTakesCommandsAndFilesAndShowsItsLog() throws IOException {
-        var file = machine.write("starting.yml", """
+        var file = host.write("starting.yml", """
                 services:
                   db:
                     image: %s
@@ -83,7 +83,7 @@ class ExecTest {
             Await.until(
                     "exec works",
                     LIMIT,
-                    () -> machine.ask("exec", "early_db", "--", "true").code() == 0);
+                    () -> host.query("exec", "early_db", "--", "true").code() == 0);
 
             good("cp", file.toString(), "early_db:/copied");
             assertThat(good("exec", "early_db.1", "--", "cat", "/copied")).contains("start_period");
@@ -97,14 +97,14 @@ class ExecTest {
     @Test
     void whatIsPipedInComesOutWholeAndTheCommandSeesItsEnd() {
         var text = "0123456789abcdef".repeat(1 << 16);
-        var ended = machine.run(text.getBytes(StandardCharsets.US_ASCII), "exec", "-i", "demo_web", "cat");
+        var ended = host.run(text.getBytes(StandardCharsets.US_ASCII), "exec", "-i", "demo_web", "cat");
         assertThat(ended.code()).as(ended.errors()).isZero();
         assertThat(ended.output().equals(text)).as("1 MB is returned unchanged").isTrue();
     }
 
     @Test
     void aTerminalHasTheSizeOfTheUsersWindow() {
-        var ended = machine.runAtTerminal(
+        var ended = host.runAtTerminal(
                 33, 77, "exec", "-it", "demo_web", "sh", "-c", "'until stty size | grep 77; do sleep 0.1; done'");
         assertThat(ended.output()).as(ended.all()).contains("33 77");
         assertThat(ended.code()).isZero();
@@ -112,8 +112,8 @@ class ExecTest {
 
     @Test
     void aWindowThatGetsAnotherSizeIsFollowed() throws IOException {
-        var tool = String.join(" ", machine.command("exec", "demo_web.2", "test", "-e", "/tmp/looked"));
-        var ended = machine.runBeside(
+        var tool = String.join(" ", host.command("exec", "demo_web.2", "test", "-e", "/tmp/looked"));
+        var ended = host.runBeside(
                 "until " + tool + "; do :; done; stty cols 99 </dev/tty",
                 33,
                 77,
@@ -127,22 +127,22 @@ class ExecTest {
     }
 
     @Test
-    void whatCannotRunIsSaidInTheEnginesWordsOrOurs() {
-        var missing = machine.ask("exec", "demo_web", "no-such-program");
+    void whatCannotRunIsReportedWithTheEnginesMessageOrOurs() {
+        var missing = host.query("exec", "demo_web", "no-such-program");
         assertThat(missing.code()).as(missing.all()).isIn(126, 127);
         assertThat(missing.all()).contains("no-such-program");
 
-        var unknown = machine.ask("exec", "demo_wep", "true");
+        var unknown = host.query("exec", "demo_wep", "true");
         assertThat(unknown.code()).isEqualTo(1);
         assertThat(unknown.errors()).contains("no such task or service: demo_wep (did you mean demo_web?)");
 
-        var piped = machine.ask("exec", "-it", "demo_web", "sh");
+        var piped = host.query("exec", "-it", "demo_web", "sh");
         assertThat(piped.errors()).contains("the input device is not a TTY");
     }
 
     @Test
     void aCommandEndsWithItsClient() throws IOException {
-        var running = machine.start("exec", "demo_web.1", "sleep", "4242");
+        var running = host.start("exec", "demo_web.1", "sleep", "4242");
         Await.until("the command runs", LIMIT, () -> runs("sleep 4242"));
         running.process().destroy();
         Await.until("the command has exited", LIMIT, () -> !runs("sleep 4242"));
@@ -151,14 +151,14 @@ class ExecTest {
     @Test
     void filesGoInAndComeOutAsTheyAre() throws IOException {
         var site = root.resolve("site");
-        var folder = Files.createDirectories(site.resolve("pictures"));
-        Files.writeString(folder.resolve("a b.txt"), "hello");
-        Files.createSymbolicLink(folder.resolve("link"), Path.of("a b.txt"));
+        var directory = Files.createDirectories(site.resolve("pictures"));
+        Files.writeString(directory.resolve("a b.txt"), "hello");
+        Files.createSymbolicLink(directory.resolve("link"), Path.of("a b.txt"));
         good("cp", site.toString(), "demo_web.2:/var");
         assertThat(good("exec", "demo_web.2", "sh", "-c", "cat /var/site/pictures/link; stat -c %u /var/site"))
                 .isEqualTo("hello0\n");
         good("cp", site + "/.", "demo_web.2:/srv");
-        good("cp", folder.resolve("a b.txt").toString(), "demo_web.2:/srv/pictures/b.txt");
+        good("cp", directory.resolve("a b.txt").toString(), "demo_web.2:/srv/pictures/b.txt");
 
         good("cp", "demo_web.2:/srv", root.resolve("out").toString());
         assertThat(root.resolve("out/pictures/b.txt")).hasContent("hello");
@@ -168,23 +168,23 @@ class ExecTest {
     }
 
     @Test
-    void whatCannotBeCopiedIsToldAndChangesNothing() {
-        assertThat(machine.ask("cp", "demo_web:/no/such/file", root.toString()).errors())
+    void whatCannotBeCopiedIsReportedAndChangesNothing() {
+        assertThat(host.query("cp", "demo_web:/no/such/file", root.toString()).errors())
                 .contains("/no/such/file");
-        assertThat(machine.ask("cp", "/etc/hostname", "demo_web:/no/such/folder/")
+        assertThat(host.query("cp", "/etc/hostname", "demo_web:/no/such/folder/")
                         .errors())
                 .contains("no such directory: demo_web:/no/such/folder/");
-        assertThat(machine.ask("cp", "/etc", "demo_web:/bin/busybox").errors())
+        assertThat(host.query("cp", "/etc", "demo_web:/bin/busybox").errors())
                 .contains("demo_web:/bin/busybox is a file, but /etc is a directory");
-        assertThat(machine.ask("cp", "/etc", "/tmp").errors()).contains("must be a container path");
+        assertThat(host.query("cp", "/etc", "/tmp").errors()).contains("must be a container path");
     }
 
     @Test
-    void anAttachedClientSeesWhatTheProcessSaysAndItsEnd() throws IOException {
-        var deployed = machine.ask(
+    void anAttachedClientSeesWhatTheProcessReportsAndItsEnd() throws IOException {
+        var deployed = host.query(
                 "deploy",
                 "-c",
-                machine.write("console.yml", """
+                host.write("console.yml", """
                 services:
                   console:
                     image: %s
@@ -194,13 +194,13 @@ class ExecTest {
                 """.formatted(TestImages.BOX)).toString(),
                 "console");
         assertThat(deployed.code()).as(deployed.all()).isZero();
-        var ended = machine.run("hello\n".getBytes(StandardCharsets.US_ASCII), "attach", "console_console");
+        var ended = host.run("hello\n".getBytes(StandardCharsets.US_ASCII), "attach", "console_console");
         assertThat(ended).isEqualTo(new Installation.Ended(5, "you said hello\n", ""));
         good("rm", "console");
     }
 
     @Test
-    void topTellsWhatEachTaskUses() {
+    void topReportsWhatEachTaskUses() {
         assertThat(good("top", "--no-stream", "--format", "{{.Name}} {{.CPUPerc}} {{.MemUsage}}", "demo"))
                 .containsPattern("(?m)^demo_web\\.1 \\d+\\.\\d% .*iB / .*iB$")
                 .contains("demo_web.2 ");
@@ -220,29 +220,29 @@ class ExecTest {
     }
 
     private static String good(String... arguments) {
-        var ended = machine.run(arguments);
+        var ended = host.run(arguments);
         assertThat(ended.code()).as(ended.all()).isZero();
         return ended.output();
     }
 
     @Test
     void aTaskIsRunOnceLikeThoseOfAServiceAndThenRemoved() {
-        var run = machine.run(
+        var run = host.run(
                 "run", "-e", "GREETING=hello", "demo_web", "sh", "-c", "echo $GREETING; echo trouble >&2; exit 3");
         assertThat(run).isEqualTo(new Installation.Ended(3, "hello\n", "trouble\n"));
-        assertThat(machine.ask("service", "ls", "--format", "{{.Name}}").output())
+        assertThat(host.query("service", "ls", "--format", "{{.Name}}").output())
                 .isEqualTo("demo_web\n");
     }
 
     @Test
     void anImageThatIsNotThereEndsARunWithTheReason() {
-        var run = machine.ask("run", "test/nothing:1", "true");
+        var run = host.query("run", "test/nothing:1", "true");
         assertThat(run.code()).as(run.all()).isEqualTo(1);
         assertThat(run.errors()).contains("test/nothing:1");
     }
 
     private static boolean runs(String command) {
-        return machine.ask("exec", "demo_web.1", "ps", "-o", "args")
+        return host.query("exec", "demo_web.1", "ps", "-o", "args")
                 .output()
                 .lines()
                 .anyMatch(command::equals);

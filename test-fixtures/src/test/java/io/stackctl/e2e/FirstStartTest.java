@@ -29,13 +29,13 @@ class FirstStartTest {
         deployed("one", "three");
         assertThat(only("web").getConfig().getLabels()).containsEntry("mark", "three");
         assertThat(failures()).isEmpty();
-        var removed = SHARED.machine().ask("rm", "ordered");
+        var removed = SHARED.host().query("rm", "ordered");
         assertThat(removed.code()).as(removed.all()).isZero();
     }
 
     /** Both dependencies take a second, so a web task that did not wait would miss their files and fail. */
     private static void deployed(String job, String mark) throws IOException {
-        var file = SHARED.machine().write("ordered.yml", """
+        var file = SHARED.host().write("ordered.yml", """
                 services:
                   web:
                     image: %1$s
@@ -63,13 +63,13 @@ class FirstStartTest {
                 volumes:
                   data:
                 """.formatted(TestImages.BOX, job, mark));
-        var ended = SHARED.machine().ask("deploy", "-c", file.toString(), "ordered");
+        var ended = SHARED.host().query("deploy", "-c", file.toString(), "ordered");
         assertThat(ended.code()).as(ended.all()).isZero();
     }
 
     private static String failures() {
-        return SHARED.machine()
-                .ask("ps", "--no-trunc", "--format", "{{.Error}}", "ordered")
+        return SHARED.host()
+                .query("ps", "--no-trunc", "--format", "{{.Error}}", "ordered")
                 .output()
                 .strip();
     }

@@ -22,11 +22,11 @@ final class FormerBuild {
             var process = new ProcessBuilder(PROGRAM.toString(), commit)
                     .redirectError(ProcessBuilder.Redirect.INHERIT)
                     .start();
-            var said = process.inputReader().readLine();
-            if (process.waitFor() != 0 || said == null) {
+            var output = process.inputReader().readLine();
+            if (process.waitFor() != 0 || output == null) {
                 throw new IllegalStateException("cannot build " + commit + "; see above");
             }
-            return Path.of(said);
+            return Path.of(output);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {

@@ -70,7 +70,7 @@ class HostNetworkTest {
         first.write("index.html", "outside\n");
         var _ = cluster.lab()
                 .fabric()
-                .startOutside(busybox + " httpd -f -p 9001 -h " + first.host().folder());
+                .startOutside(busybox + " httpd -f -p 9001 -h " + first.host().directory());
     }
 
     @AfterAll
@@ -104,7 +104,7 @@ class HostNetworkTest {
                 return false;
             }
             var target = task(to);
-            return task(from).ask(target.addresses()).equals(List.of(target.name()));
+            return task(from).query(target.addresses()).equals(List.of(target.name()));
         });
     }
 
@@ -133,7 +133,7 @@ class HostNetworkTest {
     @Order(2)
     void aFlushOfTheEnginesRulesIsReportedUntilTheEngineRestarts() {
         var problem = "the firewall rules of Docker Engine are gone";
-        assertThat(task(second).ask(OUTSIDE)).containsExactly("outside");
+        assertThat(task(second).query(OUTSIDE)).containsExactly("outside");
         assertThat(first.good("events", "--since", "1h")).doesNotContain("firewall", "forwarding");
 
         second.host().setNetwork("nft flush ruleset");
@@ -142,13 +142,13 @@ class HostNetworkTest {
         assertThat(first.run("doctor", "-o", "table").out())
                 .containsPattern("(?m)^(warn|fail) +node host2 .*" + problem);
 
-        assertThat(task(second).ask("web")).as("the daemon's own rules").doesNotContain(LabTask.NOBODY);
+        assertThat(task(second).query("web")).as("the daemon's own rules").doesNotContain(LabTask.NOBODY);
 
         second.host().engine().kill();
         second.host().engine().start();
-        second.host().engine().awaitAnswer();
+        second.host().engine().awaitResponse();
 
-        assertThat(task(second).ask(OUTSIDE)).containsExactly("outside");
+        assertThat(task(second).query(OUTSIDE)).containsExactly("outside");
         awaitEvent("condition-cleared.*firewall");
     }
 
@@ -162,8 +162,8 @@ class HostNetworkTest {
         spare.host()
                 .run("rm -rf %2$s; cp -a %1$s %2$s"
                         .formatted(
-                                second.host().folder().resolve("data"),
-                                spare.host().folder().resolve("data")));
+                                second.host().directory().resolve("data"),
+                                spare.host().directory().resolve("data")));
 
         spare.startDaemon();
 

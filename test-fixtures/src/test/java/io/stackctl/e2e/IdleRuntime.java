@@ -78,7 +78,7 @@ public final class IdleRuntime implements ContainerRuntime {
         silent = now;
     }
 
-    private void answer() throws RuntimeFailure {
+    private void respond() throws RuntimeFailure {
         if (silent) {
             throw RuntimeFailure.unreachable("idle", new IOException("connection refused"));
         }
@@ -86,7 +86,7 @@ public final class IdleRuntime implements ContainerRuntime {
 
     @Override
     public EngineDescription describe() throws RuntimeFailure {
-        answer();
+        respond();
         return new EngineDescription(
                 new Node.Engine("28.0.0", "1.48", Immutable.emptyMap(), List.of("Network/bridge")),
                 "idle",
@@ -144,7 +144,7 @@ public final class IdleRuntime implements ContainerRuntime {
 
     @Override
     public void stop(String container, Duration grace) throws RuntimeFailure {
-        answer();
+        respond();
         become(container, Condition.EXITED);
     }
 
@@ -165,7 +165,7 @@ public final class IdleRuntime implements ContainerRuntime {
 
     @Override
     public void remove(String container) throws RuntimeFailure {
-        answer();
+        respond();
         containers.remove(container);
     }
 

@@ -32,15 +32,15 @@ class ImageCleanupTest {
     static final SharedNode SHARED = new SharedNode();
 
     private static void pull(Images images, String reference) throws RuntimeFailure, InterruptedException {
-        var news = new Semaphore(0);
-        var pull = images.pull(AssignmentBuilder.task("t").build(), reference, Optional.empty(), news::release);
+        var update = new Semaphore(0);
+        var pull = images.pull(AssignmentBuilder.task("t").build(), reference, Optional.empty(), update::release);
         while (!pull.done()) {
-            news.acquire();
+            update.acquire();
         }
     }
 
     @Test
-    void onlyImagesThatTheNodePulledAndNothingUsesAreRemovedOldestFirst(@TempDir Path folder) throws Exception {
+    void onlyImagesThatTheNodePulledAndNothingUsesAreRemovedOldestFirst(@TempDir Path directory) throws Exception {
         var docker = SHARED.engine().client();
         try (var registry = ScriptedRegistry.start();
                 var runtime = new DockerRuntime(
@@ -53,7 +53,7 @@ class ImageCleanupTest {
                     .forEach(name -> registry.hasImage(name, "1", emptyArchive));
             runtime.pull(host + "by-digest@" + registry.hasImage("by-digest", "1", emptyArchive), Optional.empty());
             var images = new Images(runtime);
-            images.pulled().storeIn(folder.resolve("pulled"));
+            images.pulled().storeIn(directory.resolve("pulled"));
             runtime.pull(host + "manual:1", Optional.empty());
             for (var name : List.of("manual", "by-digest", "retained", "retagged", "running")) {
                 pull(images, host + name + ":1");
@@ -66,7 +66,7 @@ class ImageCleanupTest {
             docker.tagImageCmd(host + "retagged:1", "operators/copy", "1").exec();
             var container = docker.createContainerCmd(host + "running:1").exec().getId();
             var afterRestart = new PulledImages();
-            afterRestart.storeIn(folder.resolve("pulled"));
+            afterRestart.storeIn(directory.resolve("pulled"));
             var lacking = new AtomicInteger(0);
             var cleanup = new ImageCleanup(
                     runtime,

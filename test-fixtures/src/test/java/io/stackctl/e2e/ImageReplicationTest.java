@@ -122,7 +122,7 @@ class ImageReplicationTest {
                     () -> manager.good("services", "shop").contains("2/2"));
             manager.good("rollback", "shop");
             assertThat(images.names()).contains(StoredReference.inEngine(old));
-            assertThat(manager.ask("image", "rm", "--stack", "shop", current).err())
+            assertThat(manager.query("image", "rm", "--stack", "shop", current).err())
                     .contains("needed by a current or retained revision of shop_web");
 
             Files.setLastModifiedTime(
@@ -145,7 +145,7 @@ class ImageReplicationTest {
             var own = push(manager, "shop", "web:1", true, image).reference();
             var shared = push(manager, "", "web:1", true, new RandomImage(2)).reference();
 
-            var refused = manager.ask("deploy", "-d", "-c", file(own), "blog");
+            var refused = manager.query("deploy", "-d", "-c", file(own), "blog");
             assertThat(refused.code()).isEqualTo(1);
             assertThat(refused.err()).contains("belongs to another stack");
             deploy(manager, "shop", "web:1");
@@ -160,7 +160,7 @@ class ImageReplicationTest {
                         .isInstanceOf(ClusterException.class)
                         .hasMessage("the layers do not match the image's config");
             }
-            assertThat(manager.ask("image", "rm", "web:1").err()).contains("use --force");
+            assertThat(manager.query("image", "rm", "web:1").err()).contains("use --force");
             manager.good("image", "rm", "--force", "web:1", "unknown:1");
             assertThat(manager.good("image", "ls", "--format", "{{.Stack}}/{{.Tagged}}")
                             .lines())
@@ -204,7 +204,7 @@ class ImageReplicationTest {
             second.join(first, "manager");
             Await.until("it votes", LIMIT, () -> copies(first).equals(List.of("1/2")));
 
-            assertThat(first.ask("node", "demote", first.id()).err()).contains("has the only copy");
+            assertThat(first.query("node", "demote", first.id()).err()).contains("has the only copy");
             assertThatThrownBy(() -> push(first, "", "web:2", true, new RandomImage(2)))
                     .hasMessageContaining("cannot access its images");
 

@@ -77,7 +77,7 @@ class ImageStoresTest {
             var first = push(cluster, client, name);
             assertThat(first.errors()).contains("sent 2 of 2 layers");
             deploy(cluster, name, name + " one");
-            var tasks = cluster.ask("ps", "-q", "shop").output();
+            var tasks = cluster.query("ps", "-q", "shop").output();
 
             var loaded = StoredReference.inEngine(first.output().strip());
             var fromTheNode = push(cluster, node, "--name", name, loaded);
@@ -86,7 +86,7 @@ class ImageStoresTest {
                     .isEqualTo(first.output());
             assertThat(fromTheNode.errors()).contains("sent 0 of 2 layers (0B)");
             deploy(cluster, name, name + " one");
-            assertThat(cluster.ask("ps", "-q", "shop").output()).isEqualTo(tasks);
+            assertThat(cluster.query("ps", "-q", "shop").output()).isEqualTo(tasks);
 
             commit(client, name, name + " two");
             assertThat(push(cluster, client, name).errors()).contains("sent 1 of 2 layers");
@@ -95,11 +95,11 @@ class ImageStoresTest {
 
             docker(node).good("container", "prune", "--force");
             docker(node).good("image", "rm", loaded);
-            good(cluster.ask("rollback", "shop"));
+            good(cluster.query("rollback", "shop"));
             assertThat(version(node)).isEqualTo(name + " one");
 
-            good(cluster.ask("rm", "shop"));
-            good(cluster.ask("image", "rm", name));
+            good(cluster.query("rm", "shop"));
+            good(cluster.query("image", "rm", name));
             // Engine 26's containerd store cannot list its images while one is being removed.
             Await.until(
                     "only the other images are left", LIMIT, () -> images(node).equals(Optional.of(foreign)));
@@ -139,11 +139,11 @@ class ImageStoresTest {
                       update_config: {monitor: 0.1s}
                       rollback_config: {monitor: 0.1s}
                 """.formatted(name));
-        good(cluster.ask("deploy", "-c", file.toString(), "shop"));
+        good(cluster.query("deploy", "-c", file.toString(), "shop"));
         Await.until(
                 "it prints " + version,
                 LIMIT,
-                () -> cluster.ask("logs", "shop_web").output().contains(version));
+                () -> cluster.query("logs", "shop_web").output().contains(version));
     }
 
     private static String version(TestEngine node) {

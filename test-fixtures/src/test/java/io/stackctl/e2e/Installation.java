@@ -29,7 +29,7 @@ public final class Installation implements AutoCloseable {
     private static final AtomicInteger COUNT =
             new AtomicInteger((int) (ProcessHandle.current().pid() % 100));
 
-    private final Path folder;
+    private final Path directory;
     private final String engine;
     private Map<String, String> environment;
     private String address = "127.0.0.1:" + FreePorts.next();
@@ -54,9 +54,9 @@ public final class Installation implements AutoCloseable {
 
     /** {@code environment} holds additional variables for the daemon. */
     public static Installation founded(Path root, String engine, Map<String, String> environment) throws IOException {
-        var machine = new Installation(Files.createTempDirectory(root, "machine"), engine, environment);
-        Await.until("the cluster is initialized", LIMIT, machine::init);
-        return machine;
+        var host = new Installation(Files.createTempDirectory(root, "machine"), engine, environment);
+        Await.until("the cluster is initialized", LIMIT, host::init);
+        return host;
     }
 
     /** Starts a daemon that is not part of a cluster. */
@@ -66,17 +66,17 @@ public final class Installation implements AutoCloseable {
 
     /** {@code environment} holds additional variables for the daemon. */
     public static Installation alone(Path root, String engine, Map<String, String> environment) throws IOException {
-        var machine = new Installation(Files.createTempDirectory(root, "machine"), engine, environment);
-        Await.until("the daemon listens", LIMIT, machine::listens);
-        return machine;
+        var host = new Installation(Files.createTempDirectory(root, "machine"), engine, environment);
+        Await.until("the daemon listens", LIMIT, host::listens);
+        return host;
     }
 
     /** Starts the daemon of an earlier build, and initializes a cluster if {@code found} is set. */
     static Installation ofBuild(Path tree, Path root, String engine, boolean found) throws IOException {
-        var machine = new Installation(
+        var host = new Installation(
                 Files.createTempDirectory(root, "machine"), engine, Map.of(), tree.resolve("bin/stackd"));
-        Await.until("the daemon is ready", LIMIT, found ? machine::init : machine::listens);
-        return machine;
+        Await.until("the daemon is ready", LIMIT, found ? host::init : host::listens);
+        return host;
     }
 
     /** Replaces the daemon of an earlier build with the current one. */
@@ -106,13 +106,13 @@ public final class Installation implements AutoCloseable {
 
     /** Joins another node's cluster. */
     public Ended join(String token, String manager) {
-        return ask("swarm", "join", "--token", token, "--listen-addr", address, "--advertise-addr", address, manager);
+        return query("swarm", "join", "--token", token, "--listen-addr", address, "--advertise-addr", address, manager);
     }
 
     /** Changes the node's address. All nodes share one host, so only the port changes. */
     public Ended move() {
         address = "127.0.0.1:" + FreePorts.next();
-        return ask("swarm", "update", "--listen-addr", address, "--advertise-addr", address);
+        return query("swarm", "update", "--listen-addr", address, "--advertise-addr", address);
     }
 
     /** The advertised address, as HOST:PORT. */
@@ -120,14 +120,14 @@ public final class Installation implements AutoCloseable {
         return address;
     }
 
-    private Installation(Path folder, String engine, Map<String, String> environment) throws IOException {
-        this(folder, engine, environment, BIN.resolve("stackd"));
+    private Installation(Path directory, String engine, Map<String, String> environment) throws IOException {
+        this(directory, engine, environment, BIN.resolve("stackd"));
     }
 
-    private Installation(Path folder, String engine, Map<String, String> environment, Path daemonProgram)
+    private Installation(Path directory, String engine, Map<String, String> environment, Path daemonProgram)
             throws IOException {
         this.daemonProgram = daemonProgram;
-        this.folder = folder;
+        this.directory = directory;
         this.engine = engine;
         this.environment = Map.copyOf(environment);
         AotCaches.make();
@@ -157,7 +157,7 @@ public final class Installation implements AutoCloseable {
     }
 
     public Path data() {
-        return folder.resolve("data");
+        return directory.resolve("data");
     }
 
     /** The subnet of the cluster's first network, unless it is in use. */
@@ -167,16 +167,16 @@ public final class Installation implements AutoCloseable {
 
     /** The daemon's address for the stackctl CLI. */
     public String host() {
-        return "unix://" + folder.resolve("run/stackctl.sock");
+        return "unix://" + directory.resolve("run/stackctl.sock");
     }
 
     /** The cluster's Docker API socket. */
     public Path dockerSocket() {
-        return folder.resolve("run/docker.sock");
+        return directory.resolve("run/docker.sock");
     }
 
     public Path daemonLog() {
-        return folder.resolve("stackd.log");
+        return directory.resolve("stackd.log");
     }
 
     private Process startDaemon() throws IOException {
@@ -185,7 +185,7 @@ public final class Installation implements AutoCloseable {
                         "--data-dir",
                         data().toString(),
                         "--run-dir",
-                        folder.resolve("run").toString(),
+                        directory.resolve("run").toString(),
                         "--docker-host",
                         engine)
                 .redirectErrorStream(true)
@@ -200,7 +200,7 @@ public final class Installation implements AutoCloseable {
     /** Checks the socket first, because the CLI would start another daemon while this one is not up. */
     private boolean init() {
         return listens()
-                && ask("swarm", "init", "--listen-addr", address, "--default-addr-pool", pool)
+                && query("swarm", "init", "--listen-addr", address, "--default-addr-pool", pool)
                                 .code()
                         == 0;
     }
@@ -224,12 +224,12 @@ public final class Installation implements AutoCloseable {
     }
 
     public boolean listens() {
-        return Files.exists(folder.resolve("run/stackctl.sock"))
-                && ask("version").code() == 0;
+        return Files.exists(directory.resolve("run/stackctl.sock"))
+                && query("version").code() == 0;
     }
 
     public void awaitDaemon() {
-        Await.until("the daemon responds", LIMIT, () -> ask("info").code() == 0);
+        Await.until("the daemon responds", LIMIT, () -> query("info").code() == 0);
     }
 
     /** Kills the daemon without a shutdown, as the OOM killer does. */
@@ -239,16 +239,16 @@ public final class Installation implements AutoCloseable {
         }
         daemon.destroyForcibly().waitFor();
         // A stale socket would look like a listening daemon.
-        Files.deleteIfExists(folder.resolve("run/stackctl.sock"));
+        Files.deleteIfExists(directory.resolve("run/stackctl.sock"));
     }
 
     /** Discards the secrets tmpfs, as a power failure does. */
     void loseMemory() throws IOException, InterruptedException {
         var unmount = new ProcessBuilder(
-                        "umount", "--lazy", folder.resolve("run/secrets").toString())
+                        "umount", "--lazy", directory.resolve("run/secrets").toString())
                 .start();
         if (unmount.waitFor() != 0) {
-            throw new IOException("cannot unmount " + folder.resolve("run/secrets"));
+            throw new IOException("cannot unmount " + directory.resolve("run/secrets"));
         }
     }
 
@@ -267,9 +267,9 @@ public final class Installation implements AutoCloseable {
         return end(begun(new ProcessBuilder(
                 BIN.resolve("stackd").toString(),
                 "--data-dir",
-                folder.resolve("data-of-second").toString(),
+                directory.resolve("data-of-second").toString(),
                 "--run-dir",
-                folder.resolve("run").toString(),
+                directory.resolve("run").toString(),
                 "--docker-host",
                 engine)));
     }
@@ -288,12 +288,13 @@ public final class Installation implements AutoCloseable {
     }
 
     /** Runs the CLI in this process, which leaves much more CPU for the daemons under test. */
-    public Ended ask(String... arguments) {
-        return ask(new byte[0], arguments);
+    public Ended query(String... arguments) {
+        return query(new byte[0], arguments);
     }
 
-    public Ended ask(byte[] input, String... arguments) {
-        var run = CliRun.of(folder.resolve("run/stackctl.sock"), new String(input, StandardCharsets.UTF_8), arguments);
+    public Ended query(byte[] input, String... arguments) {
+        var run =
+                CliRun.of(directory.resolve("run/stackctl.sock"), new String(input, StandardCharsets.UTF_8), arguments);
         return new Ended(run.code(), run.out(), run.err());
     }
 
@@ -332,7 +333,7 @@ public final class Installation implements AutoCloseable {
 
     /** Runs a shell command in this installation's directory, where {@code stackctl} connects to this daemon. */
     public Ended shell(String command) throws IOException {
-        var shell = new ProcessBuilder("sh", "-c", command).directory(folder.toFile());
+        var shell = new ProcessBuilder("sh", "-c", command).directory(directory.toFile());
         shell.environment().put("PATH", BIN + ":" + System.getenv("PATH"));
         shell.environment().put("STACKCTL_HOST", host());
         // Keeps curl from sending requests for local ports to a configured proxy.
@@ -351,14 +352,14 @@ public final class Installation implements AutoCloseable {
                 "--default-signal=INT",
                 BIN.resolve("stackctl").toString(),
                 "--host",
-                "unix://" + folder.resolve("run/stackctl.sock")));
+                "unix://" + directory.resolve("run/stackctl.sock")));
         command.addAll(List.of(arguments));
-        return new ProcessBuilder(command).directory(folder.toFile());
+        return new ProcessBuilder(command).directory(directory.toFile());
     }
 
     private Running begun(ProcessBuilder command) throws IOException {
-        var output = Files.createTempFile(folder, "output", "");
-        var errors = Files.createTempFile(folder, "errors", "");
+        var output = Files.createTempFile(directory, "output", "");
+        var errors = Files.createTempFile(directory, "errors", "");
         var process = command.redirectOutput(output.toFile())
                 .redirectError(errors.toFile())
                 .start();
@@ -390,14 +391,14 @@ public final class Installation implements AutoCloseable {
             var line = "stty rows %d cols %d; { %s; } & exec %s"
                     .formatted(rows, columns, meanwhile, String.join(" ", command(arguments)));
             return end(begun(new ProcessBuilder("script", "--quiet", "--return", "--command", line, "/dev/null")
-                    .directory(folder.toFile())));
+                    .directory(directory.toFile())));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
     public Path write(String name, String text) throws IOException {
-        return Files.write(folder.resolve(name), text.getBytes(StandardCharsets.UTF_8));
+        return Files.write(directory.resolve(name), text.getBytes(StandardCharsets.UTF_8));
     }
 
     @Override
@@ -405,7 +406,7 @@ public final class Installation implements AutoCloseable {
         if (!daemon.isAlive()) {
             return;
         }
-        ask("swarm", "leave", "--force");
+        query("swarm", "leave", "--force");
         daemon.destroy();
         Await.until("the daemon has exited", LIMIT, () -> !daemon.isAlive());
         if (!expectsBugs) {

@@ -136,8 +136,8 @@ public final class LabCluster implements AutoCloseable {
                 () -> managers().stream().flatMap(this::led).findFirst());
     }
 
-    private Stream<Member> led(Member asked) {
-        return nodes(asked).values().stream()
+    private Stream<Member> led(Member requested) {
+        return nodes(requested).values().stream()
                 .filter(NodeLine::leads)
                 .flatMap(line -> members.stream().filter(member -> member.name().equals(line.name())));
     }
@@ -148,12 +148,12 @@ public final class LabCluster implements AutoCloseable {
     }
 
     /** The {@code node ls} output of one member, by host name; empty if it does not respond. */
-    public Map<String, NodeLine> nodes(Member asked) {
+    public Map<String, NodeLine> nodes(Member requested) {
         var lines = new TreeMap<String, NodeLine>();
-        if (!asked.daemonRuns()) {
+        if (!requested.daemonRuns()) {
             return lines;
         }
-        var run = asked.run(
+        var run = requested.run(
                 "node", "ls", "--format", "{{.ID}}|{{.Hostname}}|{{.Status}}|{{.Availability}}|{{.ManagerStatus}}");
         if (run.code() == 0) {
             run.out()
@@ -166,16 +166,16 @@ public final class LabCluster implements AutoCloseable {
     }
 
     /** One member's {@code node ls} line for another; fails if it does not respond. */
-    public NodeLine node(Member asked, Member member) {
-        return nodes(asked).values().stream()
+    public NodeLine node(Member requested, Member member) {
+        return nodes(requested).values().stream()
                 .filter(line -> line.name().equals(member.name()))
                 .findFirst()
                 .orElseThrow();
     }
 
     /** The {@code ps} output of one member for a stack; empty if it does not respond. */
-    public List<TaskLine> tasks(Member asked, String stack) {
-        var run = asked.run(
+    public List<TaskLine> tasks(Member requested, String stack) {
+        var run = requested.run(
                 "ps",
                 "--no-trunc",
                 "--format",
@@ -195,9 +195,9 @@ public final class LabCluster implements AutoCloseable {
     }
 
     /** The tasks whose desired and current states are running, by host, according to a manager. */
-    Map<String, List<String>> runningByHost(Member asked, String stack) {
+    Map<String, List<String>> runningByHost(Member requested, String stack) {
         var byHost = new TreeMap<String, List<String>>();
-        tasks(asked, stack).stream()
+        tasks(requested, stack).stream()
                 .filter(TaskLine::running)
                 .forEach(task -> byHost.computeIfAbsent(task.node(), _ -> new ArrayList<>())
                         .add(task.id()));
@@ -214,37 +214,38 @@ public final class LabCluster implements AutoCloseable {
     }
 
     /** Waits until the engines run exactly the desired tasks, each once. */
-    void awaitTruth(Member asked) {
+    void awaitTruth(Member requested) {
         Await.until("the engines run exactly the desired tasks", LIMIT, () -> {
-            var said = new TreeMap<String, Set<String>>();
-            containers().keySet().forEach(host -> said.put(host, new TreeSet<>()));
-            stacks(asked)
-                    .forEach(stack -> runningByHost(asked, stack)
-                            .forEach((host, tasks) -> said.computeIfAbsent(host, _ -> new TreeSet<>())
+            var output = new TreeMap<String, Set<String>>();
+            containers().keySet().forEach(host -> output.put(host, new TreeSet<>()));
+            stacks(requested)
+                    .forEach(stack -> runningByHost(requested, stack)
+                            .forEach((host, tasks) -> output.computeIfAbsent(host, _ -> new TreeSet<>())
                                     .addAll(tasks)));
-            return said.equals(containers());
+            return output.equals(containers());
         });
     }
 
-    private static List<String> stacks(Member asked) {
-        return asked.run("ls", "--format", "{{.Name}}").out().lines().toList();
+    private static List<String> stacks(Member requested) {
+        return requested.run("ls", "--format", "{{.Name}}").out().lines().toList();
     }
 
     /** Deploys and waits until the stack has settled. */
-    public CliRun deploy(Member asked, String stack, String compose) {
-        var file = asked.write(stack + ".yml", compose);
-        return asked.run("deploy", "--timeout", "5m", "-c", file.toString(), stack);
+    public CliRun deploy(Member requested, String stack, String compose) {
+        var file = requested.write(stack + ".yml", compose);
+        return requested.run("deploy", "--timeout", "5m", "-c", file.toString(), stack);
     }
 
-    public void deployed(Member asked, String stack, String compose) {
-        var run = deploy(asked, stack, compose);
+    public void deployed(Member requested, String stack, String compose) {
+        var run = deploy(requested, stack, compose);
         assertThat(run.code()).as(run.all()).isZero();
     }
 
     /** Waits until the stack has exactly that many desired tasks and all of them run. */
-    public void awaitRunning(Member asked, String stack, int count) {
+    public void awaitRunning(Member requested, String stack, int count) {
         Await.until(count + " tasks of " + stack + " run", LIMIT, () -> {
-            var wanted = tasks(asked, stack).stream().filter(TaskLine::wanted).toList();
+            var wanted =
+                    tasks(requested, stack).stream().filter(TaskLine::wanted).toList();
             return wanted.size() == count && wanted.stream().allMatch(TaskLine::running);
         });
     }
@@ -280,7 +281,7 @@ public final class LabCluster implements AutoCloseable {
                 member.startDaemon();
             }
         }
-        members.forEach(member -> member.host().engine().awaitAnswer());
+        members.forEach(member -> member.host().engine().awaitResponse());
         members.forEach(Member::awaitDaemon);
         var leader = leader();
         nodes(leader).values().stream()
@@ -296,12 +297,12 @@ public final class LabCluster implements AutoCloseable {
 
     /** Copies the daemons' logs to {@code target/lab}, because they are deleted with the lab. */
     void keepLogs(String why) {
-        var folder = Path.of("target", "lab", why);
+        var directory = Path.of("target", "lab", why);
         try {
-            Files.createDirectories(folder);
+            Files.createDirectories(directory);
             for (var member : members) {
                 if (Files.exists(member.log())) {
-                    var copy = folder.resolve(member.name() + ".log");
+                    var copy = directory.resolve(member.name() + ".log");
                     Files.copy(member.log(), copy, StandardCopyOption.REPLACE_EXISTING);
                 }
             }

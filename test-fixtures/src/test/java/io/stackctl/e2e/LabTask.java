@@ -33,14 +33,14 @@ record LabTask(Member member, String container) {
      * Returns the name of the container that responds at each HOST or HOST:PORT, in any order. The requests are
      * concurrent because timeouts are slow.
      */
-    List<String> ask(List<String> places) {
+    List<String> query(List<String> places) {
         return run(places.stream()
                 .map(place -> "{ timeout 4 wget -qO- http://%s/ || echo %s; } 2>/dev/null &".formatted(place, NOBODY))
                 .collect(Collectors.joining("\n", "", "\nwait")));
     }
 
-    List<String> ask(String... places) {
-        return ask(List.of(places));
+    List<String> query(String... places) {
+        return query(List.of(places));
     }
 
     /** Runs a shell script in the container and returns its output. */

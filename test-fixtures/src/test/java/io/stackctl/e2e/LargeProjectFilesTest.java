@@ -104,7 +104,7 @@ class LargeProjectFilesTest {
                             .all())
                     .contains("exit code 1", "privileged")
                     .doesNotContain("Building");
-            assertThat(manager.ask("deploy", "--project", "--plan", "0".repeat(16), "-c", file, "shop")
+            assertThat(manager.query("deploy", "--project", "--plan", "0".repeat(16), "-c", file, "shop")
                             .code())
                     .isEqualTo(7);
             assertThat(manager.good("image", "ls", "-q"))
@@ -130,7 +130,7 @@ class LargeProjectFilesTest {
 
             write("site/password", "second secret");
             assertThat(manager.good("diff", "--project", "-c", file, "shop")).contains("./site/password  12 bytes");
-            assertThat(manager.ask("deploy", "--project", "-c", file, "shop").all())
+            assertThat(manager.query("deploy", "--project", "-c", file, "shop").all())
                     .contains("exit code 0", "Files of ./themes: sent 0B")
                     .containsPattern("Files of ./site: sent \\d+B");
             assertThat(site(worker).resolve("password")).hasContent("second secret");
@@ -148,12 +148,12 @@ class LargeProjectFilesTest {
                 Files.delete(layer);
             }
             write("site/password", "first secret");
-            assertThat(manager.ask("deploy", "--project", "-c", file, "shop").all())
+            assertThat(manager.query("deploy", "--project", "-c", file, "shop").all())
                     .contains("exit code 0", "Files of ./site: sent 8");
             assertThat(site(worker)).isEqualTo(current);
 
             var image = manager.good("image", "ls", "-q").lines().findFirst().orElseThrow();
-            assertThat(manager.ask("image", "rm", "--stack", "shop", image).err())
+            assertThat(manager.query("image", "rm", "--stack", "shop", image).err())
                     .contains("is needed by");
             manager.good("rm", "shop");
             Await.until(

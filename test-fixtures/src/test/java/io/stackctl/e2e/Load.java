@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** A running {@link LoadProgram} client, controlled and observed through its directory. */
-public record Load(Path folder) {
+public record Load(Path directory) {
     private static final Duration LIMIT = Duration.ofMinutes(1);
 
     /** The default number of threads per request kind. */
@@ -52,9 +52,9 @@ public record Load(Path folder) {
     public static Load at(Path root, int port) throws IOException {
         var load = in(root);
         var process = new ProcessBuilder(
-                        command(LoadProgram.path().toString(), "127.0.0.1", port, load.folder.toString(), STREAMS))
+                        command(LoadProgram.path().toString(), "127.0.0.1", port, load.directory.toString(), STREAMS))
                 .redirectErrorStream(true)
-                .redirectOutput(load.folder.resolve("output").toFile())
+                .redirectOutput(load.directory.resolve("output").toFile())
                 .start();
         Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
         return load;
@@ -64,7 +64,7 @@ public record Load(Path folder) {
     public static Load outside(Fabric fabric, Path root, String host, int port, List<String> kinds) throws IOException {
         var load = in(root);
         var program = LoadProgram.path().toString();
-        fabric.startOutside("exec " + String.join(" ", command(program, host, port, load.folder.toString(), kinds)));
+        fabric.startOutside("exec " + String.join(" ", command(program, host, port, load.directory.toString(), kinds)));
         return load;
     }
 
@@ -82,15 +82,15 @@ public record Load(Path folder) {
         return command(LoadProgram.INSIDE, host, port, "/counts", kinds);
     }
 
-    private static List<String> command(String program, String host, int port, String folder, List<String> kinds) {
-        var command = new ArrayList<>(List.of(program, "ask", host, Integer.toString(port), folder));
+    private static List<String> command(String program, String host, int port, String directory, List<String> kinds) {
+        var command = new ArrayList<>(List.of(program, "ask", host, Integer.toString(port), directory));
         command.addAll(kinds);
         return command;
     }
 
     /** The mounts, each as source:target. */
     public List<String> mounts() {
-        return List.of(LoadProgram.mount(), folder + ":/counts");
+        return List.of(LoadProgram.mount(), directory + ":/counts");
     }
 
     /** Starts sending requests and waits for the first response. All servers must be up. */
@@ -100,56 +100,58 @@ public record Load(Path folder) {
 
     /** {@code threads} is the number of threads per request kind. */
     public void begin(int threads) throws IOException {
-        Files.move(Files.writeString(folder.resolve("threads"), Integer.toString(threads)), folder.resolve("begin"));
-        Await.until("the load in " + folder + " gets responses", LIMIT, () -> counts().good() > 0);
+        Files.move(
+                Files.writeString(directory.resolve("threads"), Integer.toString(threads)), directory.resolve("begin"));
+        Await.until("the load in " + directory + " gets responses", LIMIT, () -> counts().good() > 0);
     }
 
     /** Closes all connections and sends no requests until {@link #resume}. */
     public void pause() throws IOException {
-        Files.writeString(folder.resolve("pause"), "");
-        Await.until("the load in " + folder + " is paused", LIMIT, () -> says("resting=1"));
+        Files.writeString(directory.resolve("pause"), "");
+        Await.until("the load in " + directory + " is paused", LIMIT, () -> output("resting=1"));
     }
 
     /** Resumes and waits for the next response. */
     void resume() throws IOException {
         var before = counts().good();
-        Files.delete(folder.resolve("pause"));
+        Files.delete(directory.resolve("pause"));
         Await.until(
-                "the load in " + folder + " gets responses",
+                "the load in " + directory + " gets responses",
                 LIMIT,
-                () -> says("resting=0") && counts().good() > before);
+                () -> output("resting=0") && counts().good() > before);
     }
 
-    private boolean says(String line) {
+    private boolean output(String line) {
         return lines().contains(line);
     }
 
     public void stop() throws IOException {
-        Files.writeString(folder.resolve("stop"), "");
+        Files.writeString(directory.resolve("stop"), "");
     }
 
     /** Stops the client and returns its totals. */
     public Counts end() throws IOException {
         stop();
-        Await.until("the load in " + folder + " has stopped", LIMIT, () -> Files.exists(folder.resolve("ended")));
+        Await.until("the load in " + directory + " has stopped", LIMIT, () -> Files.exists(directory.resolve("ended")));
         return counts();
     }
 
     public Counts counts() {
         var lines = lines();
-        return new Counts(sum(lines, ".good="), sum(lines, ".failed="), told(lines, "FAILED "), told(lines, "slow "));
+        return new Counts(
+                sum(lines, ".good="), sum(lines, ".failed="), reported(lines, "FAILED "), reported(lines, "slow "));
     }
 
     private List<String> lines() {
         try {
-            var file = folder.resolve("counts");
+            var file = directory.resolve("counts");
             return Files.exists(file) ? Files.readAllLines(file) : List.of();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private static List<String> told(List<String> lines, String begin) {
+    private static List<String> reported(List<String> lines, String begin) {
         return lines.stream().filter(line -> line.startsWith(begin)).toList();
     }
 

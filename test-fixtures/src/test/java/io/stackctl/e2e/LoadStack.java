@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 public final class LoadStack {
     private static final Duration LIMIT = Duration.ofMinutes(1);
 
-    private final Installation machine;
+    private final Installation host;
     private final String name;
     private final Shape shape;
     private final Load inside;
@@ -55,8 +55,8 @@ public final class LoadStack {
     }
 
     /** Deploys the stack and starts the load. */
-    public LoadStack(Installation machine, Path root, String name, Shape shape) throws IOException {
-        this.machine = machine;
+    public LoadStack(Installation host, Path root, String name, Shape shape) throws IOException {
+        this.host = host;
         this.name = name;
         this.shape = shape;
         this.inside = Load.in(root);
@@ -72,35 +72,34 @@ public final class LoadStack {
     }
 
     public void rollback() {
-        require(machine.run("rollback", name));
+        require(host.run("rollback", name));
     }
 
     public void scale(int to) {
         var service = name + "_web";
-        require(machine.run("service", "scale", service + "=" + to));
+        require(host.run("service", "scale", service + "=" + to));
         Await.until(
                 "the service has the new replica count",
                 LIMIT,
-                () -> machine.run("service", "ls", "--format", "{{.Name}} {{.Replicas}}")
+                () -> host.run("service", "ls", "--format", "{{.Name}} {{.Replicas}}")
                         .output()
                         .contains(service + " " + to + "/" + to));
     }
 
-    long answered() {
+    long responded() {
         return outside.counts().good() + inside.counts().good();
     }
 
     /** Removes the stack and returns the totals of both clients. */
     public Load.Counts end() throws IOException {
         var counts = outside.end().plus(inside.end());
-        require(machine.run("rm", name));
+        require(host.run("rm", name));
         return counts;
     }
 
     private void deploy(Order order) throws IOException {
-        machine.write(
-                name + ".yml", file(shape.images().get(image % shape.images().size()), order));
-        require(machine.run("deploy", "-c", name + ".yml", name));
+        host.write(name + ".yml", file(shape.images().get(image % shape.images().size()), order));
+        require(host.run("deploy", "-c", name + ".yml", name));
     }
 
     private String file(String image, Order order) {

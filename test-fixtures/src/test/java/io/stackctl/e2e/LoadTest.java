@@ -26,7 +26,7 @@ class LoadTest {
     void noRequestFailsInAStopFirstUpdateAStartFirstRollbackAndWhileItIsScaled() throws Exception {
         var images = List.of(TestImages.POLITE, TestImages.POLITE_2);
         var shape = new LoadStack.Shape(FreePorts.next(), 2, 1, images);
-        var stack = new LoadStack(SHARED.machine(), root, "load", shape);
+        var stack = new LoadStack(SHARED.host(), root, "load", shape);
         stack.update(LoadStack.Order.STOP_FIRST);
         stack.rollback();
         stack.scale(1);

@@ -33,8 +33,8 @@ import org.junit.jupiter.api.Assumptions;
 public final class LocalDaemon implements AutoCloseable {
     public static final Duration LIMIT = Duration.ofSeconds(60);
 
-    private final Path folder;
-    private final Optional<DockerApiAddress> tools;
+    private final Path directory;
+    private final Optional<DockerApiAddress> context;
     private final IdleRuntime engine = new IdleRuntime();
     private String address = "127.0.0.1:" + FreePorts.next();
     private final MetricsAddress metrics = new MetricsAddress("127.0.0.1", FreePorts.next());
@@ -46,9 +46,9 @@ public final class LocalDaemon implements AutoCloseable {
         this(root, name, Optional.empty());
     }
 
-    private LocalDaemon(Path root, String name, Optional<DockerApiAddress> tools) {
-        this.folder = root.resolve(name);
-        this.tools = tools;
+    private LocalDaemon(Path root, String name, Optional<DockerApiAddress> context) {
+        this.directory = root.resolve(name);
+        this.context = context;
         start();
     }
 
@@ -63,14 +63,14 @@ public final class LocalDaemon implements AutoCloseable {
                 "root".equals(System.getProperty("user.name")), "requires root to mount the daemon's tmpfs");
         var config = new NodeConfig(
                 data(),
-                folder.resolve("run"),
+                directory.resolve("run"),
                 socket(),
-                "unix://" + folder.resolve("engine.sock"),
+                "unix://" + directory.resolve("engine.sock"),
                 Optional.empty(),
                 Optional.of(metrics),
-                tools);
+                context);
         try {
-            Files.createDirectories(folder);
+            Files.createDirectories(directory);
             daemon = Optional.of(
                     NodeDaemon.start(config, _ -> engine, (cause, fault) -> ended.complete(cause + ": " + fault)));
         } catch (StoreException | IOException e) {
@@ -114,14 +114,14 @@ public final class LocalDaemon implements AutoCloseable {
     }
 
     public Path data() {
-        return folder.resolve("data");
+        return directory.resolve("data");
     }
 
     private Path socket() {
-        return folder.resolve("run").resolve("stackctl.sock");
+        return directory.resolve("run").resolve("stackctl.sock");
     }
 
-    public CliRun ask(String... arguments) {
+    public CliRun query(String... arguments) {
         return CliRun.of(socket(), "", arguments);
     }
 
@@ -130,13 +130,13 @@ public final class LocalDaemon implements AutoCloseable {
         return CliRun.begun(socket(), err, arguments);
     }
 
-    CliRun tell(String input, String... arguments) {
+    CliRun send(String input, String... arguments) {
         return CliRun.of(socket(), input, arguments);
     }
 
     /** Returns the output of a command that must succeed. */
     public String good(String... arguments) {
-        var run = ask(arguments);
+        var run = query(arguments);
         assertThat(run.code())
                 .as(String.join(" ", arguments) + "\n" + run.all())
                 .isZero();
@@ -172,7 +172,7 @@ public final class LocalDaemon implements AutoCloseable {
         Await.until(
                 String.join(", ", wanted),
                 LIMIT,
-                () -> ask("node", "ls", "--format", format)
+                () -> query("node", "ls", "--format", format)
                         .out()
                         .lines()
                         .sorted()
@@ -184,7 +184,7 @@ public final class LocalDaemon implements AutoCloseable {
     public void close() {
         countBugs();
         if (daemon.isPresent()) {
-            ask("swarm", "leave", "--force");
+            query("swarm", "leave", "--force");
         }
         stop();
         assertThat(ended).isNotDone();

@@ -31,7 +31,7 @@ class LongRefusalTest {
                         .collect(Collectors.joining("", "services:\n", "")));
         try (var manager = new LocalDaemon(root, "m")) {
             manager.init();
-            assertWhole(manager.ask("deploy", "-c", file.toString(), "demo"));
+            assertWhole(manager.query("deploy", "-c", file.toString(), "demo"));
 
             var config = root.resolve("config");
             var created = CliRun.configured(

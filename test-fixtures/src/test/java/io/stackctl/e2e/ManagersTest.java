@@ -34,12 +34,12 @@ class ManagersTest {
             awaitManagers(second, 1, 2);
 
             create(third, "before");
-            assertThat(first.ask("config", "ls", "-q").output().lines()).hasSize(1);
+            assertThat(first.query("config", "ls", "-q").output().lines()).hasSize(1);
 
             first.killDaemon();
             create(second, "without-the-leader");
             awaitManagers(third, 1, 1);
-            assertThat(third.ask("config", "ls", "--format", "{{.Name}}")
+            assertThat(third.query("config", "ls", "--format", "{{.Name}}")
                             .output()
                             .lines())
                     .containsExactlyInAnyOrder("before", "without-the-leader");
@@ -51,13 +51,13 @@ class ManagersTest {
             Await.until(
                     "the third node is a worker",
                     LIMIT,
-                    () -> third.ask("node", "ls").errors().contains("This node is not a swarm manager."));
+                    () -> third.query("node", "ls").errors().contains("This node is not a swarm manager."));
             awaitManagers(second, 1, 1);
             create(first, "with-two");
 
-            assertThat(second.ask("node", "promote", id(third)).code()).isZero();
+            assertThat(second.query("node", "promote", id(third)).code()).isZero();
             awaitManagers(third, 1, 2);
-            assertThat(third.ask("config", "ls", "-q").output().lines()).hasSize(3);
+            assertThat(third.query("config", "ls", "-q").output().lines()).hasSize(3);
         }
     }
 
@@ -79,14 +79,16 @@ class ManagersTest {
                 Await.until(
                         "the other managers know the new address",
                         LIMIT,
-                        () -> second.ask("node", "inspect", id(moving)).output().contains(moving.address()));
+                        () -> second.query("node", "inspect", id(moving))
+                                .output()
+                                .contains(moving.address()));
                 // A worker that knows no current manager address would need swarm update --manager-addr.
                 Await.until("the worker knows the new address", LIMIT, () -> knows(worker, moving.address()));
             }
             Await.until(
                     "the worker reaches the managers",
                     LIMIT,
-                    () -> first.ask("node", "inspect", id(worker)).output().contains("\"ready\""));
+                    () -> first.query("node", "inspect", id(worker)).output().contains("\"ready\""));
         }
     }
 
@@ -103,32 +105,33 @@ class ManagersTest {
     }
 
     private static void join(Installation founder, Installation newcomer, String role) {
-        var token = founder.ask("swarm", "join-token", "-q", role).output().strip();
+        var token = founder.query("swarm", "join-token", "-q", role).output().strip();
         var joined = newcomer.join(token, founder.address());
         assertThat(joined.code()).as(joined.all()).isZero();
         assertThat(joined.output()).contains("This node joined a swarm as a " + role + ".");
     }
 
-    private static void create(Installation machine, String name) {
-        var created = machine.ask(name.getBytes(StandardCharsets.UTF_8), "config", "create", name, "-");
+    private static void create(Installation host, String name) {
+        var created = host.query(name.getBytes(StandardCharsets.UTF_8), "config", "create", name, "-");
         assertThat(created.code()).as(created.all()).isZero();
     }
 
-    private static void demote(Installation machine, String node) {
-        var demoted = machine.ask("node", "demote", node);
+    private static void demote(Installation host, String node) {
+        var demoted = host.query("node", "demote", node);
         assertThat(demoted.code()).as(demoted.all()).isZero();
     }
 
-    private static String id(Installation machine) {
+    private static String id(Installation host) {
         var matcher =
-                Pattern.compile("NodeID: (\\S+)").matcher(machine.ask("info").output());
+                Pattern.compile("NodeID: (\\S+)").matcher(host.query("info").output());
         assertThat(matcher.find()).isTrue();
         return matcher.group(1);
     }
 
-    static void awaitManagers(Installation asked, int leaders, int reachable) {
+    static void awaitManagers(Installation requested, int leaders, int reachable) {
         Await.until(leaders + " leader and " + reachable + " reachable managers", LIMIT, () -> {
-            List<String> status = asked.ask("node", "ls", "--format", "{{.ManagerStatus}}")
+            List<String> status = requested
+                    .query("node", "ls", "--format", "{{.ManagerStatus}}")
                     .output()
                     .lines()
                     .toList();

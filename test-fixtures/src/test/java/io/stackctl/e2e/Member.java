@@ -38,7 +38,7 @@ public final class Member {
 
     Member(Host host) {
         this.host = host;
-        this.socket = host.folder().resolve("run/stackctl.sock");
+        this.socket = host.directory().resolve("run/stackctl.sock");
     }
 
     public Host host() {
@@ -60,7 +60,7 @@ public final class Member {
     }
 
     public Path log() {
-        return host.folder().resolve("stackd.log");
+        return host.directory().resolve("stackd.log");
     }
 
     public HostProcess daemon() {
@@ -81,9 +81,9 @@ public final class Member {
         var command = new ArrayList<>(List.of(
                 program.toString(),
                 "--data-dir",
-                host.folder().resolve("data").toString(),
+                host.directory().resolve("data").toString(),
                 "--run-dir",
-                host.folder().resolve("run").toString(),
+                host.directory().resolve("run").toString(),
                 "--docker-host",
                 host.engine().address()));
         command.addAll(options);
@@ -125,9 +125,9 @@ public final class Member {
     /** Reboots the host without its cluster data. Images and volumes remain. */
     void comeBackWithoutData() {
         host.powerOff();
-        OwnedDirectory.delete(host.folder().resolve("data"));
+        OwnedDirectory.delete(host.directory().resolve("data"));
         powerOn();
-        host.engine().awaitAnswer();
+        host.engine().awaitResponse();
         awaitDaemon();
     }
 
@@ -185,7 +185,7 @@ public final class Member {
 
     public Path write(String file, String text) {
         try {
-            return Files.writeString(host.folder().resolve(file), text);
+            return Files.writeString(host.directory().resolve(file), text);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -37,7 +37,7 @@ class MembershipTest {
     }
 
     @Test
-    void aManagerThatWasAwayBecomesWhatItWasMadeMeanwhile() {
+    void aManagerThatWasUnreachableTakesTheRoleThatItWasGivenMeanwhile() {
         try (var first = daemon("m1");
                 var second = daemon("m2");
                 var away = daemon("m3")) {
@@ -53,7 +53,7 @@ class MembershipTest {
             Await.until(
                     "the node is a worker",
                     LIMIT,
-                    () -> away.ask("node", "ls").err().startsWith("This node is not a swarm manager."));
+                    () -> away.query("node", "ls").err().startsWith("This node is not a swarm manager."));
             first.good("node", "promote", id);
             awaitManagers(first, "Leader", "Reachable", "Reachable");
 
@@ -70,7 +70,7 @@ class MembershipTest {
     }
 
     @Test
-    void whoWaitsForAMajorityIsToldWhoIsNotThereAndHasTheAnswerWhenItIsBack() throws Exception {
+    void aClientThatWaitsForAMajorityLearnsWhichManagerIsMissingAndHasTheResponseWhenItIsBack() throws Exception {
         try (var first = daemon("m1");
                 var second = daemon("m2");
                 var third = daemon("m3")) {
@@ -82,26 +82,26 @@ class MembershipTest {
             third.stop();
             second.stop();
             var err = new ByteArrayOutputStream();
-            var asked = first.begin(err, "node", "inspect", "self", "--format", "{{.ID}}");
+            var requested = first.begin(err, "node", "inspect", "self", "--format", "{{.ID}}");
             Await.until(
                     "the CLI reports the missing quorum",
                     LIMIT,
                     () -> err.toString(StandardCharsets.UTF_8)
                             .contains("only 1 of 3 managers are responding. No response from "));
             second.start();
-            var answer = asked.get();
-            assertThat(answer.code()).as(answer.all()).isZero();
-            assertThat(answer.out()).isEqualTo(id + "\n");
+            var response = requested.get();
+            assertThat(response.code()).as(response.all()).isZero();
+            assertThat(response.out()).isEqualTo(id + "\n");
             third.start();
         }
     }
 
-    private static void awaitManagers(LocalDaemon asked, String... statuses) {
-        asked.awaitNodes("{{.ManagerStatus}}", statuses);
+    private static void awaitManagers(LocalDaemon requested, String... statuses) {
+        requested.awaitNodes("{{.ManagerStatus}}", statuses);
     }
 
     @Test
-    void everyManagerLocksItselfAndOneThatWasAwayNeedsTheKeyOfBeforeOnce() {
+    void everyManagerLocksItselfAndOneThatWasUnreachableNeedsTheKeyOfBeforeOnce() {
         try (var first = daemon("m1");
                 var second = daemon("m2");
                 var away = daemon("m3")) {
@@ -121,15 +121,15 @@ class MembershipTest {
             var next = first.good("swarm", "unlock-key", "--rotate", "-q");
             var before = keys(away);
             away.start();
-            assertThat(away.tell(next + "\n", "swarm", "unlock").err()).contains("invalid key provided");
-            assertThat(away.tell(old + "\n", "swarm", "unlock").code()).isZero();
+            assertThat(away.send(next + "\n", "swarm", "unlock").err()).contains("invalid key provided");
+            assertThat(away.send(old + "\n", "swarm", "unlock").code()).isZero();
             Await.until(
                     "the key file has only the new key",
                     LIMIT,
                     () -> !keys(away).equals(before) && keys(away).lines().count() == 3);
             away.stop();
             away.start();
-            assertThat(away.tell(next + "\n", "swarm", "unlock").code()).isZero();
+            assertThat(away.send(next + "\n", "swarm", "unlock").code()).isZero();
             awaitManagers(first, "Leader", "Reachable", "Reachable");
         }
     }
@@ -148,7 +148,7 @@ class MembershipTest {
 
     /** Follows Docker's guide to recovering from a lost quorum, on a node whose address has changed. */
     @Test
-    void theManagerThatIsLeftGoesOnAtTheAddressThatItsOperatorNames() {
+    void theManagerThatIsLeftContinuesAtTheAddressThatItsOperatorNames() {
         try (var first = daemon("m1");
                 var lost = daemon("m2");
                 var late = daemon("m3")) {
@@ -236,7 +236,7 @@ class MembershipTest {
     }
 
     @Test
-    void anExternalAuthoritySignsForWhoeverJoinsAndRenews() throws Exception {
+    void anExternalAuthoritySignsForNodesThatJoinAndRenew() throws Exception {
         try (var authority = new SigningServer();
                 var manager = daemon("m");
                 var second = daemon("m2")) {
@@ -254,7 +254,7 @@ class MembershipTest {
     }
 
     @Test
-    void aRotationThatIsAskedForOverTheNetworkTellsItsEndAndTheContextGoesOn() {
+    void aRotationThatIsRequestedOverTheNetworkReportsItsEndAndTheContextContinues() {
         try (var manager = daemon("m")) {
             manager.init();
             var file = root.resolve("ci.pem").toString();
@@ -281,7 +281,7 @@ class MembershipTest {
      * valid.
      */
     @Test
-    void aContextGoesOnAlsoWhenTheRotationIsOverAtOnce() {
+    void aContextContinuesAlsoWhenTheRotationIsOverAtOnce() {
         try (var manager = daemon("m")) {
             manager.init();
             var before = manager.good("swarm", "ca");

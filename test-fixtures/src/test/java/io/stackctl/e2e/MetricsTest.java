@@ -24,7 +24,7 @@ class MetricsTest {
 
     private final HttpClient client = HttpClient.newHttpClient();
 
-    private HttpResponse<String> ask(LocalDaemon node, String path) {
+    private HttpResponse<String> query(LocalDaemon node, String path) {
         try {
             return client.send(HttpRequest.newBuilder(node.metrics(path)).build(), BodyHandlers.ofString());
         } catch (IOException failure) {
@@ -36,7 +36,7 @@ class MetricsTest {
     }
 
     private Stream<String> metrics(LocalDaemon node) {
-        return ask(node, "/metrics").body().lines();
+        return query(node, "/metrics").body().lines();
     }
 
     private void await(LocalDaemon node, String... lines) {
@@ -46,10 +46,10 @@ class MetricsTest {
                 () -> metrics(node).toList().containsAll(Stream.of(lines).toList()));
     }
 
-    private void awaitHealth(LocalDaemon node, String path, String answer) {
-        Await.until(answer, LIMIT, () -> {
+    private void awaitHealth(LocalDaemon node, String path, String response) {
+        Await.until(response, LIMIT, () -> {
             try {
-                return ask(node, path).body().equals(answer);
+                return query(node, path).body().equals(response);
             } catch (UncheckedIOException notYet) {
                 // The port is opened asynchronously and may not be listening yet.
                 return false;
@@ -58,7 +58,7 @@ class MetricsTest {
     }
 
     @Test
-    void theLeaderTellsOfTheClusterAndEachNodeOfItself() {
+    void theLeaderReportsTheClusterAndEachNodeOfItself() {
         try (var manager = new LocalDaemon(root, "m");
                 var worker = new LocalDaemon(root, "w")) {
             manager.init();
@@ -99,12 +99,12 @@ class MetricsTest {
     void aNodeIsReadyWhileItCanDoItsWork() {
         try (var node = new LocalDaemon(root, "m")) {
             awaitHealth(node, "/healthz", "ok\n");
-            assertThat(ask(node, "/readyz").statusCode()).isEqualTo(503);
-            assertThat(ask(node, "/readyz").body()).isEqualTo("the node is not part of a swarm\n");
+            assertThat(query(node, "/readyz").statusCode()).isEqualTo(503);
+            assertThat(query(node, "/readyz").body()).isEqualTo("the node is not part of a swarm\n");
 
             node.init();
             awaitHealth(node, "/readyz", "ok\n");
-            assertThat(ask(node, "/readyz").statusCode()).isEqualTo(200);
+            assertThat(query(node, "/readyz").statusCode()).isEqualTo(200);
         }
     }
 }

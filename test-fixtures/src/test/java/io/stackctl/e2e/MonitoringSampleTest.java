@@ -78,11 +78,11 @@ class MonitoringSampleTest {
                 "--resolve-image",
                 "never",
                 "-c",
-                manager.host().folder().resolve("docker-compose.yml").toString(),
+                manager.host().directory().resolve("docker-compose.yml").toString(),
                 "monitoring");
     }
 
-    private String ask(String path) {
+    private String query(String path) {
         var wget = Commands.path("busybox", "busybox-static") + " wget -q -O - ";
         var address = "http://" + manager.host().address() + ":9090/api/v1/" + path;
         return String.join("\n", cluster.lab().fabric().outside(wget + "'" + address + "' || true"));
@@ -98,25 +98,25 @@ class MonitoringSampleTest {
     }
 
     @Test
-    void prometheusFindsEachNodeAndTellsOfAServiceThatIsShortOfTasks() throws IOException {
+    void prometheusFindsEachNodeAndReportsAServiceThatIsShortOfTasks() throws IOException {
         deploy();
         Await.until(
                 "both nodes are up",
                 LabCluster.LIMIT,
-                () -> found("\"instance\":\"host\\d\"", ask("query?query=up==1"))
+                () -> found("\"instance\":\"host\\d\"", query("query?query=up==1"))
                                 .size()
                         == 2);
-        assertThat(found("\"alertname\":\"Service[^\"]*\"", ask("alerts"))).isEmpty();
+        assertThat(found("\"alertname\":\"Service[^\"]*\"", query("alerts"))).isEmpty();
 
         manager.good(
                 "service", "create", "-d", "--constraint", "node.labels.none==1", "--name", "stuck", TestImages.IDLE);
         Await.until("an alert fires for the service", LabCluster.LIMIT, () -> {
-            var alerts = ask("alerts");
+            var alerts = query("alerts");
             return alerts.contains("\"alertname\":\"ServiceShortOfTasks\"")
                     && alerts.contains("\"service\":\"stuck\"")
                     && alerts.contains("\"state\":\"firing\"");
         });
-        assertThat(ask("label/__name__/values"))
+        assertThat(query("label/__name__/values"))
                 .contains(found("stackctl_\\w+", read("grafana-dashboard.json") + read("rules.yml")));
     }
 

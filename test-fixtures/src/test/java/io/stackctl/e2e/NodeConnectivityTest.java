@@ -40,7 +40,7 @@ class NodeConnectivityTest {
 
     @Test
     @Tag("e2e")
-    void aDataPortThatOneMachineForgotToOpenIsNamedWithTheMachine() {
+    void aDataPortThatOneHostForgotToOpenIsNamedWithTheHost() {
         Await.until(
                 "packets pass between all nodes",
                 LabCluster.LIMIT,
@@ -61,7 +61,7 @@ class NodeConnectivityTest {
     }
 
     @Test
-    void aWayThatLosesLargePacketsIsNamedWithWhatPasses() {
+    void aPathThatLosesLargePacketsIsNamedWithWhatPasses() {
         cluster.lab().fabric().narrow(cluster.member(5).host(), 1400);
 
         assertThat(doctor())
@@ -74,7 +74,7 @@ class NodeConnectivityTest {
      * instead.
      */
     @Test
-    void tcpThatIsLostInTheTunnelWhileDatagramsPassIsToldOfTheMachinesCard() {
+    void tcpThatIsLostInTheTunnelWhileDatagramsPassIsReportedForTheHostsCard() {
         var host = cluster.member(5).host();
         var nft = Commands.path("nft", "nftables");
         host.run(nft + """
@@ -99,15 +99,15 @@ class NodeConnectivityTest {
 
     /** Network management daemons can delete interfaces that are not in their own configuration. */
     @Test
-    void whatLeadsToOtherMachinesComesBackWhenSomethingTakesItAway() {
+    void whatRoutesToOtherHostsComesBackWhenSomethingRemovesIt() {
         var member = cluster.member(2);
         var line = Commands.path("ip", "iproute2") + " link del vx-transit && exec sleep 600";
-        var log = member.host().folder().resolve("taken.log");
+        var log = member.host().directory().resolve("taken.log");
         var thief = member.host().start(List.of("/bin/sh", "-c", line), Map.of(), log);
         Await.until(
                 "the daemon restores the interface",
                 LabCluster.LIMIT,
-                () -> said(member.log()).contains("another program changed the overlay network interfaces"));
+                () -> output(member.log()).contains("another program changed the overlay network interfaces"));
         thief.kill();
 
         Await.until(
@@ -121,7 +121,7 @@ class NodeConnectivityTest {
     void aNodeWhoseRulesCannotFollowIsNamedAndHoldsUpNoDeploy() {
         var manager = cluster.member(1);
         var stalled = cluster.member(5);
-        var release = stalled.host().folder().resolve("release");
+        var release = stalled.host().directory().resolve("release");
         var lines = """
                 table=$(%1$s list tables ip | grep stackctl-)
                 { echo "delete $table; add $table { flags owner; }"; cat %2$s; } | %1$s -i
@@ -133,7 +133,7 @@ class NodeConnectivityTest {
             Await.until(
                     "another process owns the node's table",
                     LabCluster.LIMIT,
-                    () -> said(stalled.log()).contains("cannot restore the nftables table"));
+                    () -> output(stalled.log()).contains("cannot restore the nftables table"));
 
             var deploy = cluster.deploy(manager, "demo", """
                     services:
@@ -158,7 +158,7 @@ class NodeConnectivityTest {
                 () -> !manager.run("node", "ls").all().contains("out of sync"));
     }
 
-    private static String said(Path log) {
+    private static String output(Path log) {
         try {
             return Files.readString(log);
         } catch (IOException e) {

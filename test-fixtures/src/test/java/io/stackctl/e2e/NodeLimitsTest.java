@@ -53,12 +53,12 @@ class NodeLimitsTest {
     }
 
     private static String[] deploy(String stack, String services, String option) throws IOException {
-        var file = SHARED.machine().write(stack + ".yml", "services:\n" + services.indent(2) + "volumes: {data: {}}\n");
+        var file = SHARED.host().write(stack + ".yml", "services:\n" + services.indent(2) + "volumes: {data: {}}\n");
         return new String[] {"deploy", "--resolve-image", "never", option, "-c", file.toString(), stack};
     }
 
     private static String succeed(String... arguments) {
-        var ended = SHARED.machine().ask(arguments);
+        var ended = SHARED.host().query(arguments);
         assertThat(ended.code()).as(ended.all()).isZero();
         return ended.all();
     }
@@ -91,7 +91,7 @@ class NodeLimitsTest {
                     .client()
                     .tagImageCmd(TestImages.IDLE, "limits/stored", "1")
                     .exec();
-            var push = SHARED.machine()
+            var push = SHARED.host()
                     .runWith(Map.of("DOCKER_HOST", SHARED.engine().host()), "image", "push", "limits/stored:1");
             assertThat(push.code()).as(push.all()).isZero();
             succeed(deploy(
@@ -125,7 +125,7 @@ class NodeLimitsTest {
                       deploy: {update_config: {monitor: 1s}, restart_policy: {max_attempts: 1, delay: 3s}}
                     """.formatted(image), "--timeout=30s"));
             registry.refuses(429, "{\"errors\": [{\"code\": \"TOOMANYREQUESTS\", \"message\": \"pull rate limit\"}]}");
-            var node = SHARED.machine().ask("node", "ls", "-q").output().strip();
+            var node = SHARED.host().query("node", "ls", "-q").output().strip();
 
             // The replacement finds a node without the image.
             succeed("node", "update", "--availability", "pause", node);
@@ -141,7 +141,7 @@ class NodeLimitsTest {
             }
 
             awaitTasks("limited", "rate limit is reached (toomanyrequests: pull rate limit)");
-            registry.answers();
+            registry.responds();
             Await.until(
                     "the replacement runs", LIMIT, () -> running("limited_app").size() == 1);
             assertThat(succeed("ps", "limited")).doesNotContain("Rejected");
@@ -169,7 +169,7 @@ class NodeLimitsTest {
             frozen.add(freezeChild(plain));
             frozen.add(freezeChild(writer));
 
-            update = SHARED.machine().start(deploy("stuck", services.replace("VERSION", "2"), "--timeout=100s"));
+            update = SHARED.host().start(deploy("stuck", services.replace("VERSION", "2"), "--timeout=100s"));
 
             Await.until(
                     "the update of plain continues",
@@ -192,7 +192,7 @@ class NodeLimitsTest {
                 thaw(group);
             }
         }
-        var ended = SHARED.machine().end(update);
+        var ended = SHARED.host().end(update);
         assertThat(ended.code()).as(ended.all()).isZero();
         assertThat(ended.all()).contains("cannot stop its container");
         succeed("rm", "stuck");
@@ -228,7 +228,7 @@ class NodeLimitsTest {
         var app = "{image: %s, deploy: {update_config: {monitor: 1s}}".formatted(TestImages.IDLE);
         assertThat(succeed("info")).contains("Log Rotation: true", "Image Cleanup: true");
         succeed("swarm", "update", "--log-rotation=false");
-        assertThat(SHARED.machine().ask("doctor").all())
+        assertThat(SHARED.host().query("doctor").all())
                 .contains("swarm update --log-rotation")
                 .doesNotContain("--image-cleanup");
         succeed(deploy("rotated", "old: " + app + "}", "--timeout=30s"));

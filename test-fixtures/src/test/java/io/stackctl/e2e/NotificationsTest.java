@@ -36,10 +36,10 @@ class NotificationsTest {
             ManagersTest.join(first, second);
             ManagersTest.join(first, third);
             ManagersTest.awaitManagers(second, 1, 2);
-            var added =
-                    second.ask((receiver.url() + "\n").getBytes(StandardCharsets.UTF_8), "notify", "add", "team", "-");
+            var added = second.query(
+                    (receiver.url() + "\n").getBytes(StandardCharsets.UTF_8), "notify", "add", "team", "-");
             assertThat(added.code()).as(added.all()).isZero();
-            assertThat(third.ask("notify", "test", "team").code()).isZero();
+            assertThat(third.query("notify", "test", "team").code()).isZero();
             var problem = "node-down/" + id(first);
             // The nodes have no engine, which is a condition. Wait for those, so that the kill interrupts no delivery.
             for (var node : List.of(first, second, third)) {
@@ -59,13 +59,13 @@ class NotificationsTest {
             var others = List.of(first, second, third).stream()
                     .filter(node -> !node.equals(leader))
                     .toList();
-            var demoted = leader.ask("node", "demote", id(leader));
+            var demoted = leader.query("node", "demote", id(leader));
             assertThat(demoted.code()).as(demoted.all()).isZero();
             ManagersTest.awaitManagers(others.getFirst(), 1, 1);
 
             var follower = isLeader(others.getFirst()) ? others.getLast() : others.getFirst();
             var last = follower.equals(others.getFirst()) ? others.getLast() : others.getFirst();
-            demoted = follower.ask("node", "demote", id(follower));
+            demoted = follower.query("node", "demote", id(follower));
             assertThat(demoted.code()).as(demoted.all()).isZero();
             ManagersTest.awaitManagers(last, 1, 0);
             awaitDelivered(last);
@@ -74,16 +74,16 @@ class NotificationsTest {
                     .containsSubsequence("test test", "firing " + problem, "resolved " + problem);
 
             receiver.status = 404;
-            var failed = last.ask("notify", "test", "team");
+            var failed = last.query("notify", "test", "team");
             assertThat(failed.errors()).contains("the leader cannot post to webhook team: HTTP status 404");
-            var misplaced = last.ask("notify", "rm", receiver.url());
-            var argument = last.ask("notify", "add", "other", receiver.url());
+            var misplaced = last.query("notify", "rm", receiver.url());
+            var argument = last.query("notify", "add", "other", receiver.url());
             assertThat(List.of(failed, misplaced, argument)).allMatch(run -> run.code() == 1);
-            assertThat(List.of(added, failed, misplaced, argument, last.ask("notify", "ls", "-o", "json")))
+            assertThat(List.of(added, failed, misplaced, argument, last.query("notify", "ls", "-o", "json")))
                     .noneMatch(run -> run.all().contains(WebhookReceiver.TOKEN));
             assertNoFileContainsTheUrl();
-            assertThat(last.ask("notify", "rm", "team").output()).contains("team");
-            assertThat(last.ask("notify", "ls", "-q").output()).isEmpty();
+            assertThat(last.query("notify", "rm", "team").output()).contains("team");
+            assertThat(last.query("notify", "ls", "-q").output()).isEmpty();
         }
     }
 
@@ -98,7 +98,7 @@ class NotificationsTest {
             ManagersTest.join(first, second);
             ManagersTest.join(first, third);
             ManagersTest.awaitManagers(second, 1, 2);
-            first.ask(receiver.url().getBytes(StandardCharsets.UTF_8), "notify", "add", "team", "-");
+            first.query(receiver.url().getBytes(StandardCharsets.UTF_8), "notify", "add", "team", "-");
             var failing = deploy(third, "shop", """
                     services:
                       web:
@@ -130,7 +130,7 @@ class NotificationsTest {
             receiver.await("firing node-down/" + lost);
             assertThat(deploy(third, "site", site.formatted(TestImages.IDLE_2)).code())
                     .isZero();
-            assertThat(third.ask("rm", "shop").code()).isZero();
+            assertThat(third.query("rm", "shop").code()).isZero();
             first.restartDaemon();
             receiver.await("resolved node-down/" + lost);
             awaitStatuses(receiver, problems, "firing", "resolved");
@@ -142,7 +142,7 @@ class NotificationsTest {
         var file = Files.writeString(root.resolve(stack + ".yml"), compose);
         var line = new ArrayList<>(List.of("deploy", "--resolve-image", "never", "-c", file.toString(), stack));
         line.addAll(1, List.of(options));
-        return manager.ask(line.toArray(String[]::new));
+        return manager.query(line.toArray(String[]::new));
     }
 
     /** Waits until each problem, given as {@code KIND SUBJECT}, has been posted with exactly these statuses. */
@@ -165,18 +165,18 @@ class NotificationsTest {
         Await.until(
                 "the queue is empty",
                 LIMIT,
-                () -> manager.ask("notify", "ls", "--format", "{{.Queued}}")
+                () -> manager.query("notify", "ls", "--format", "{{.Queued}}")
                         .output()
                         .strip()
                         .equals("0"));
     }
 
     private static String id(Installation node) {
-        return node.ask("info", "--format", "{{.Swarm.NodeID}}").output().strip();
+        return node.query("info", "--format", "{{.Swarm.NodeID}}").output().strip();
     }
 
     private static boolean isLeader(Installation manager) {
-        return manager.ask("node", "ls", "--format", "{{.ID}} {{.ManagerStatus}}")
+        return manager.query("node", "ls", "--format", "{{.ID}} {{.ManagerStatus}}")
                 .output()
                 .contains(id(manager) + " Leader");
     }

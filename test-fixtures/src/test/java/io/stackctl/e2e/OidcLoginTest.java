@@ -117,7 +117,7 @@ class OidcLoginTest {
                     "no rule accepts this job (repository ID 43");
             assertRefused(manager, Map.of(), "id-token: write");
 
-            assertThat(manager.ask("swarm", "trust", "rm", "hub", "other").all())
+            assertThat(manager.query("swarm", "trust", "rm", "hub", "other").all())
                     .contains("exit code 1\nhub\n", "no such trust rule: other");
             assertThat(CliRun.with(job, "ls").code()).isOne();
             assertThat(manager.good("swarm", "client", "ls", "--format", "{{.Name}}"))
@@ -132,19 +132,21 @@ class OidcLoginTest {
             manager.init();
             var add = "swarm trust add --provider github --issuer " + issuer.url()
                     + " --repository-id 42 --ref refs/heads/main --stack shop ";
-            assertThat(manager.ask((add + "loose --role deploy").split(" ", -1)).all())
+            assertThat(manager.query((add + "loose --role deploy").split(" ", -1))
+                            .all())
                     .contains("exit code 0", "Warning: without --event", "Warning: without --workflow");
-            assertThat(manager.ask((add + "review --role view").split(" ", -1)).all())
+            assertThat(manager.query((add + "review --role view").split(" ", -1))
+                            .all())
                     .startsWith("exit code 0")
                     .doesNotContain("Warning");
             var strict = add + "--role deploy --workflow .github/workflows/deploy.yml --event push,schedule ";
-            assertThat(manager.ask((strict + "strict").split(" ", -1)).all())
+            assertThat(manager.query((strict + "strict").split(" ", -1)).all())
                     .startsWith("exit code 0")
                     .doesNotContain("Warning");
-            assertThat(manager.ask((strict + "bot --event issue_comment").split(" ", -1))
+            assertThat(manager.query((strict + "bot --event issue_comment").split(" ", -1))
                             .err())
                     .contains("outsiders can trigger issue_comment");
-            assertThat(manager.ask("doctor").out())
+            assertThat(manager.query("doctor").out())
                     .containsPattern("warn +trust rule loose +without --event")
                     .contains("trust rule bot")
                     .doesNotContain("rule strict", "rule review");
@@ -188,7 +190,7 @@ class OidcLoginTest {
                                 "SSL_CERT_FILE",
                                 certificate.pem().toString()))) {
             var rule = "swarm trust add hub --provider github --repository-id 42 --role view --issuer " + issuer.url();
-            assertThat(manager.ask(rule.split(" ", -1)).all()).startsWith("exit code 0");
+            assertThat(manager.query(rule.split(" ", -1)).all()).startsWith("exit code 0");
             var job = new HashMap<>(issuer.githubRunner(Map.of()));
             job.putAll(Map.of(
                     "STACKCTL_CONFIG",
@@ -196,7 +198,7 @@ class OidcLoginTest {
                     "STACKCTL_HOST",
                     "tcp://" + manager.address(),
                     "STACKCTL_CA_DIGEST",
-                    manager.ask("swarm", "ca", "--digest").output().strip(),
+                    manager.query("swarm", "ca", "--digest").output().strip(),
                     "STACKCTL_CERTIFICATE",
                     root.resolve("job.pem").toString(),
                     "HTTPS_PROXY",

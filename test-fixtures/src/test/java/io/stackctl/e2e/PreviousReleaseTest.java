@@ -41,7 +41,7 @@ class PreviousReleaseTest {
             Await.until(
                     "the rule is added",
                     LIMIT,
-                    () -> first.ask((rule + " loose").split(" ", -1)).code() == 0);
+                    () -> first.query((rule + " loose").split(" ", -1)).code() == 0);
             var job = new HashMap<>(issuer.githubRunner(Map.of()));
             job.putAll(Map.of(
                     "STACKCTL_CONFIG",
@@ -49,7 +49,7 @@ class PreviousReleaseTest {
                     "STACKCTL_HOST",
                     "tcp://" + first.address(),
                     "STACKCTL_CA_DIGEST",
-                    first.ask("swarm", "ca", "--digest").output().strip(),
+                    first.query("swarm", "ca", "--digest").output().strip(),
                     "STACKCTL_CERTIFICATE",
                     root.resolve("job.pem").toString()));
             assertThat(CliRun.with(job, "swarm", "trust", "login").all()).startsWith("exit code 0");
@@ -59,8 +59,8 @@ class PreviousReleaseTest {
 
             int version = 0;
             for (var next : List.of(third, first, second)) {
-                assertThat(third.ask(strict).all()).contains("exit code 1", "pgrade");
-                assertThat(next.ask("swarm", "trust", "ls", "-q").output()).isEqualTo("loose\n");
+                assertThat(third.query(strict).all()).contains("exit code 1", "pgrade");
+                assertThat(next.query("swarm", "trust", "ls", "-q").output()).isEqualTo("loose\n");
                 assertThat(CliRun.with(job, deploy(first, ++version).split(" ", -1))
                                 .all())
                         .startsWith("exit code 0");
@@ -69,7 +69,7 @@ class PreviousReleaseTest {
                 next.upgrade();
                 ManagersTest.awaitManagers(next, 1, 2);
                 for (var manager : List.of(first, second, third)) {
-                    assertThat(manager.ask("services", "--format", "{{.Image}}", "shop")
+                    assertThat(manager.query("services", "--format", "{{.Image}}", "shop")
                                     .all())
                             .contains("app:" + version);
                 }
@@ -78,8 +78,8 @@ class PreviousReleaseTest {
             Await.until(
                     "the cluster accepts the new condition",
                     LIMIT,
-                    () -> first.ask(strict).code() == 0);
-            assertThat(first.ask("history", "-q", "shop").output().lines()).hasSize(version);
+                    () -> first.query(strict).code() == 0);
+            assertThat(first.query("history", "-q", "shop").output().lines()).hasSize(version);
             assertThat(previousCli(second, "swarm trust ls -q").all()).contains("exit code 0", "loose\nstrict");
             assertThat(previousCli(second, "ps shop").all()).contains("exit code 0", "app:" + version);
             assertThat(first.shell(previous.resolve("bin/stackctl") + " -H tcp://" + first.address() + " --certificate "
@@ -89,12 +89,12 @@ class PreviousReleaseTest {
         }
     }
 
-    private static String deploy(Installation machine, int version) throws IOException {
+    private static String deploy(Installation host, int version) throws IOException {
         return "deploy -d --allow-pending --resolve-image never -c "
-                + machine.write("shop.yml", "services: {web: {image: 'app:" + version + "'}}") + " shop";
+                + host.write("shop.yml", "services: {web: {image: 'app:" + version + "'}}") + " shop";
     }
 
-    private Installation.Ended previousCli(Installation machine, String arguments) throws IOException {
-        return machine.shell(previous.resolve("bin/stackctl") + " " + arguments);
+    private Installation.Ended previousCli(Installation host, String arguments) throws IOException {
+        return host.shell(previous.resolve("bin/stackctl") + " " + arguments);
     }
 }

@@ -29,29 +29,29 @@ class PrivateRegistryTest {
     static final SharedNode SHARED = new SharedNode();
 
     @TempDir
-    static Path folder;
+    static Path directory;
 
-    private static Installation machine;
+    private static Installation host;
     private static TestRegistry registry;
     private static String first;
     private static String second;
 
     @BeforeAll
     static void fill() {
-        machine = SHARED.machine();
-        registry = TestRegistry.start(folder, "jane", PASSWORD);
+        host = SHARED.host();
+        registry = TestRegistry.start(directory, "jane", PASSWORD);
         first = registry.push(SHARED.engine().client(), TestImages.IDLE);
         second = registry.push(SHARED.engine().client(), TestImages.IDLE_2);
     }
 
     @AfterAll
     static void stop() {
-        var _ = machine.ask("rm", "locked");
+        var _ = host.query("rm", "locked");
         registry.close();
     }
 
     @Test
-    void aLoginIsAskedForThenUsedThenKept() throws Exception {
+    void aLoginIsRequestedThenUsedThenKept() throws Exception {
         var refused = deploy(first, Map.of());
         assertThat(refused.code()).as(refused.all()).isEqualTo(4);
         assertThat(refused.errors())
@@ -68,13 +68,13 @@ class PrivateRegistryTest {
         assertThat(later.errors()).doesNotContain("--with-registry-auth");
         assertThat(images()).contains(second + "@sha256:");
 
-        assertThat(machine.ask("service", "inspect", "locked_app").all()).doesNotContain(PASSWORD, encoded());
-        assertThat(Files.readString(machine.daemonLog())).doesNotContain(PASSWORD, encoded());
+        assertThat(host.query("service", "inspect", "locked_app").all()).doesNotContain(PASSWORD, encoded());
+        assertThat(Files.readString(host.daemonLog())).doesNotContain(PASSWORD, encoded());
     }
 
     private static Installation.Ended deploy(String image, Map<String, String> variables, String... flags)
             throws IOException {
-        machine.write("locked.yml", """
+        host.write("locked.yml", """
                 services:
                   app:
                     image: %s
@@ -85,17 +85,17 @@ class PrivateRegistryTest {
         var arguments = new ArrayList<>(List.of("deploy", "-c", "locked.yml"));
         arguments.addAll(List.of(flags));
         arguments.add("locked");
-        return machine.runWith(variables, arguments.toArray(String[]::new));
+        return host.runWith(variables, arguments.toArray(String[]::new));
     }
 
     private static String images() {
-        return machine.ask("ps", "--no-trunc", "--filter", "desired-state=running", "--format", "{{.Image}}", "locked")
+        return host.query("ps", "--no-trunc", "--filter", "desired-state=running", "--format", "{{.Image}}", "locked")
                 .output();
     }
 
     /** A configuration directory as written by {@code docker login}. */
     private static Path login() throws IOException {
-        return registry.logIn(folder.resolve("docker"));
+        return registry.logIn(directory.resolve("docker"));
     }
 
     private static String encoded() {

@@ -136,7 +136,12 @@ class ProjectBuildTest {
             var file = project(
                     "pushed", "services:\n  app: {image: '%s', build: {target: wanted}, %s}\n".formatted(image, QUICK));
             good("deploy", "--push", "--with-registry-auth", "-c", file, "pushed");
-            assertThat(node.ask("service", "inspect", "-f", "{{.Spec.TaskTemplate.ContainerSpec.Image}}", "pushed_app")
+            assertThat(node.query(
+                                    "service",
+                                    "inspect",
+                                    "-f",
+                                    "{{.Spec.TaskTemplate.ContainerSpec.Image}}",
+                                    "pushed_app")
                             .output())
                     .startsWith(image + "@sha256:");
         }
@@ -151,14 +156,14 @@ class ProjectBuildTest {
         var file = project(
                 "bound", "services:\n  app: {image: %s, volumes: ['./absent:/data']}\n".formatted(TestImages.IDLE));
         for (var command : List.of("diff", "deploy")) {
-            var refused = node.ask(command, "--resolve-image", "never", "-c", file, "bound");
+            var refused = node.query(command, "--resolve-image", "never", "-c", file, "bound");
             assertThat(refused.code()).as(refused.all()).isEqualTo(6);
             assertThat(refused.errors()).contains("warning[local-bind]", "absent does not exist on");
         }
-        assertThat(node.ask("diff", "--allow-pending", "--resolve-image", "never", "-c", file, "bound")
+        assertThat(node.query("diff", "--allow-pending", "--resolve-image", "never", "-c", file, "bound")
                         .code())
                 .isZero();
-        assertThat(node.ask("ls", "--format", "{{.Name}}").output()).doesNotContain("broken", "bound");
+        assertThat(node.query("ls", "--format", "{{.Name}}").output()).doesNotContain("broken", "bound");
     }
 
     private static String project(String name, String compose) throws IOException {
@@ -175,7 +180,7 @@ class ProjectBuildTest {
     }
 
     private static String exec(String service, String script) {
-        var ran = node.ask("exec", service, "--", "sh", "-c", script);
+        var ran = node.query("exec", service, "--", "sh", "-c", script);
         assertThat(ran.code()).as(ran.all()).isZero();
         return ran.output();
     }

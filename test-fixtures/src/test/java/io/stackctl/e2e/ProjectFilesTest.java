@@ -57,7 +57,7 @@ class ProjectFilesTest {
         var file = compose("'./conf:/conf:ro'");
         try (var node = new LocalDaemon(root, "m")) {
             node.init();
-            assertThat(node.ask("deploy", "--project", "-c", file, "shop").all())
+            assertThat(node.query("deploy", "--project", "-c", file, "shop").all())
                     .contains("exit code 0", "Bind ./conf -> web:/conf: uploaded (3 files");
             var first = upload(node, "shop_web");
             var other = upload(node, "shop_other");
@@ -172,7 +172,7 @@ class ProjectFilesTest {
                             "services: {web: {image: 'app:1', volumes: [./conf:/conf], %s}}".formatted(settings))
                     .toString();
             var before = upload(node, "shop_web");
-            assertThat(node.ask(
+            assertThat(node.query(
                                     "deploy",
                                     "--project",
                                     "--on-failure",
@@ -215,7 +215,7 @@ class ProjectFilesTest {
             assertThat(manager.good("volume", "ls", "--format", "{{.Name}} {{.NodeID}} {{.Stack}} {{.Mountpoint}}"))
                     .contains(
                             "shop_dir.data", "shop_path.srv.example-notes " + holder.id() + " shop /srv/example-notes");
-            assertThat(manager.ask("volume", "move", "shop_path.srv.example-notes", spare.id())
+            assertThat(manager.query("volume", "move", "shop_path.srv.example-notes", spare.id())
                             .all())
                     .contains("is the host directory /srv/example-notes");
 

@@ -45,7 +45,7 @@ class ProjectRedeployTest {
         good("deploy", "--project", "-c", migrating(2, 0), STACK);
         assertThat(inApp("cat /tmp/seen /state/schema")).isEqualTo("1 2 1 2 2");
 
-        var failed = SHARED.machine().ask("deploy", "--project", "-c", migrating(3, 7), STACK);
+        var failed = SHARED.host().query("deploy", "--project", "-c", migrating(3, 7), STACK);
         assertThat(failed.code()).as(failed.all()).isEqualTo(4);
         assertThat(failed.all()).contains("exit 7", "held back by depends_on migrate");
         assertThat(inApp("echo $RELEASE")).isEqualTo("2");
@@ -66,15 +66,15 @@ class ProjectRedeployTest {
         good("deploy", "--project", "-c", starting("sleep 2; touch /tmp/ready"), STACK);
         awaitReplicas("1/1");
 
-        var failed = SHARED.machine()
-                .ask("deploy", "--project", "--timeout=7s", "--on-failure=rollback", "-c", starting("true"), STACK);
+        var failed = SHARED.host()
+                .query("deploy", "--project", "--timeout=7s", "--on-failure=rollback", "-c", starting("true"), STACK);
         assertThat(failed.code()).as(failed.all()).isEqualTo(3);
         assertThat(failed.all()).contains("unhealthy");
         assertThat(inApp("ls /tmp/ready")).isEqualTo("/tmp/ready");
     }
 
     private static String migrating(int release, int exitCode) throws IOException {
-        return SHARED.machine()
+        return SHARED.host()
                 .write("redeploy.yaml", COMMON + """
                 services:
                   migrate:
@@ -96,7 +96,7 @@ class ProjectRedeployTest {
     }
 
     private static String starting(String preparation) throws IOException {
-        return SHARED.machine()
+        return SHARED.host()
                 .write("redeploy.yaml", COMMON + """
                 services:
                   app:
@@ -121,7 +121,7 @@ class ProjectRedeployTest {
     }
 
     private static String good(String... arguments) {
-        var result = SHARED.machine().ask(arguments);
+        var result = SHARED.host().query(arguments);
         assertThat(result.code()).as(result.all()).isZero();
         return result.output();
     }

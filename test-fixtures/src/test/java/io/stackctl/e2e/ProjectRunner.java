@@ -46,7 +46,7 @@ interface ProjectRunner {
                 ln -s '%2$s' /run/docker.sock
                 %3$s
                 """.formatted(
-                        host.folder().resolve("srv"),
+                        host.directory().resolve("srv"),
                         host.engine().address().substring("unix://".length()),
                         String.join("\n", moreCommands))));
     }

@@ -40,24 +40,24 @@ class ProjectUpgradeTest {
             }
             exec(node, "app", "echo c > /etc/app/attachment");
             // The new CLI changes nothing while the cluster cannot keep the data.
-            assertThat(good(node.ask("deploy", "--project", "-c", project(1), "demo")))
+            assertThat(good(node.query("deploy", "--project", "-c", project(1), "demo")))
                     .doesNotContain("Updating");
 
             node.upgrade();
             Await.until(
                     "the node has reconnected",
                     LIMIT,
-                    () -> node.ask("exec", "demo_crashing", "hostname").code() == 0);
+                    () -> node.query("exec", "demo_crashing", "hostname").code() == 0);
             var crashed = exec(node, "crashing", "hostname");
             good(node.shell(docker + " kill " + crashed));
             Await.until("the task is replaced", LIMIT, () -> {
-                var ended = node.ask("exec", "demo_crashing", "hostname");
+                var ended = node.query("exec", "demo_crashing", "hostname");
                 return ended.code() == 0 && !ended.output().strip().equals(crashed);
             });
             assertThat(exec(node, "crashing", ROWS)).isEqualTo("a b");
 
             for (int release = 2; release <= 3; release++) {
-                assertThat(good(node.ask("deploy", "--project", "-c", project(release), "demo")))
+                assertThat(good(node.query("deploy", "--project", "-c", project(release), "demo")))
                         .doesNotContain("can no longer reach");
                 assertThat(exec(node, "db", ROWS)).isEqualTo("a b");
                 assertThat(exec(node, "crashing", ROWS)).isEqualTo("a b");
@@ -65,7 +65,8 @@ class ProjectUpgradeTest {
                         .isEqualTo("c " + release);
             }
 
-            assertThat(good(node.ask("rollback", "--to", "1", "demo"))).contains("remains in volume demo_dir.settings");
+            assertThat(good(node.query("rollback", "--to", "1", "demo")))
+                    .contains("remains in volume demo_dir.settings");
             assertThat(exec(node, "db", ROWS)).isEqualTo("a b");
         }
     }
@@ -94,7 +95,7 @@ class ProjectUpgradeTest {
     }
 
     private static String exec(Installation node, String service, String script) {
-        var ended = node.ask("exec", "demo_" + service, "--", "sh", "-c", script);
+        var ended = node.query("exec", "demo_" + service, "--", "sh", "-c", script);
         good(ended);
         return ended.output().strip();
     }

@@ -15,13 +15,13 @@ import tools.jackson.databind.JsonNode;
  * A recorded request to a manager of a real swarm, and its response.
  *
  * @param path the path segments, without the API version
- * @param answer the response body; a missing node if it was not JSON
+ * @param response the response body; a missing node if it was not JSON
  */
-record RecordedExchange(String id, List<String> path, SortedMap<String, String> query, int status, JsonNode answer) {
+record RecordedExchange(String id, List<String> path, SortedMap<String, String> query, int status, JsonNode response) {
     /** Loads the GET requests to managers from all files in a directory. */
-    static List<RecordedExchange> reads(Path folder) {
+    static List<RecordedExchange> reads(Path directory) {
         var all = new ArrayList<RecordedExchange>();
-        try (var files = Files.newDirectoryStream(folder, "*.jsonl")) {
+        try (var files = Files.newDirectoryStream(directory, "*.jsonl")) {
             for (var file : files) {
                 if (!file.endsWith("commands.jsonl")) {
                     for (var line : Files.readAllLines(file)) {

@@ -42,17 +42,17 @@ class RecordedExchangesTest {
     private final Map<String, Map<String, String>> ourIds = new TreeMap<>();
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
-    void readsOfRecordedClientsAreAnsweredAsTheyWere() throws IOException {
+    void readsOfRecordedClientsGetTheRecordedResponses() throws IOException {
         assumeTrue(Files.isDirectory(RECORDINGS), "there are no recordings next to this clone to compare with");
         var exchanges = RecordedExchange.reads(RECORDINGS);
         exchanges.forEach(this::learnNames);
-        try (var daemon = new LocalDaemon(folder, "m")) {
+        try (var daemon = new LocalDaemon(directory, "m")) {
             daemon.init();
-            var socket = folder.resolve("m").resolve("run").resolve("docker.sock");
-            makeObjects(new DockerTool(socket, folder));
+            var socket = directory.resolve("m").resolve("run").resolve("docker.sock");
+            makeObjects(new DockerTool(socket, directory));
             var api = new ApiSocket(socket);
             for (var kind : KINDS) {
                 var ours = new TreeMap<String, String>();
@@ -60,23 +60,23 @@ class RecordedExchangesTest {
                 ourIds.put(kind, ours);
             }
             var different = new ArrayList<String>();
-            int asked = 0;
+            int requested = 0;
             for (var exchange : exchanges) {
                 var target = target(exchange);
                 if (target.isPresent()) {
-                    asked++;
+                    requested++;
                     differences(exchange, api.get(target.get()))
                             .forEach(it -> different.add(exchange.id() + " " + target.get() + ": " + it));
                 }
             }
             assertThat(different).isEmpty();
-            assertThat(asked).isGreaterThan(200);
+            assertThat(requested).isGreaterThan(200);
         }
     }
 
     /** Creates objects of every kind that the recorded swarm had. */
     private static void makeObjects(DockerTool docker) throws IOException {
-        Files.writeString(docker.folder().resolve("content"), "example");
+        Files.writeString(docker.directory().resolve("content"), "example");
         docker.good("network", "create", "--driver", "overlay", "--label", "team=a", "front");
         docker.good("secret", "create", "--label", "env=test", "one", "content");
         docker.good("secret", "create", "two", "content");
@@ -119,7 +119,7 @@ class RecordedExchangesTest {
 
     private void learnNames(RecordedExchange exchange) {
         if (KINDS.contains(exchange.kind()) && exchange.status() < 300) {
-            (exchange.answer().isArray() ? exchange.answer() : List.of(exchange.answer()))
+            (exchange.response().isArray() ? exchange.response() : List.of(exchange.response()))
                     .forEach(object -> recordedNames.put(id(object), name(object)));
         }
     }
@@ -133,7 +133,7 @@ class RecordedExchangesTest {
         boolean streams = path.getLast().equals("logs") && exchange.status() < 300;
         // The engine reports unknown networks, and this daemon has no engine.
         boolean ofEngine = path.contains("") || (exchange.kind().equals("networks") && exchange.status() == 404);
-        boolean lostLeader = exchange.answer().toString().contains("does not have a leader");
+        boolean lostLeader = exchange.response().toString().contains("does not have a leader");
         if (!(KINDS.contains(exchange.kind()) || exchange.kind().equals("swarm"))
                 || streams
                 || ofEngine
@@ -200,20 +200,20 @@ class RecordedExchangesTest {
         return list;
     }
 
-    private List<String> differences(RecordedExchange exchange, ApiSocket.Answer answer) {
-        if (answer.status() != exchange.status()) {
-            return List.of(answer.status() + " instead of " + exchange.status() + ", " + answer.body());
+    private List<String> differences(RecordedExchange exchange, ApiSocket.Response response) {
+        if (response.status() != exchange.status()) {
+            return List.of(response.status() + " instead of " + exchange.status() + ", " + response.body());
         }
         if (exchange.status() < 300) {
             return exchange.path().getLast().equals("unlockkey")
                     ? List.of()
-                    : fields.differences("/" + exchange.kind(), answer.body());
+                    : fields.differences("/" + exchange.kind(), response.body());
         }
-        var recorded = exchange.answer().path("message").stringValue("");
+        var recorded = exchange.response().path("message").stringValue("");
         var words = exchange.path().size() > 1 && exchange.status() == 404
                 ? recorded.replace(" " + exchange.path().get(1) + " ", " nosuch ")
                 : recorded;
-        var ours = answer.body().path("message").stringValue("");
+        var ours = response.body().path("message").stringValue("");
         return ours.equals(words) ? List.of() : List.of("\"" + ours + "\" instead of \"" + words + "\"");
     }
 }

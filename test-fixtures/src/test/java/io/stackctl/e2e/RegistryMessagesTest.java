@@ -25,14 +25,14 @@ class RegistryMessagesTest {
     @RegisterExtension
     static final SharedNode SHARED = new SharedNode();
 
-    private static Installation machine;
+    private static Installation host;
     private static ScriptedRegistry registry;
     private static String image;
     private static String file;
 
     @BeforeAll
     static void deploy() throws IOException {
-        machine = SHARED.machine();
+        host = SHARED.host();
         registry = ScriptedRegistry.start();
         image = registry.host() + "/team/app:latest";
         // The node already has the image from an earlier pull.
@@ -40,12 +40,12 @@ class RegistryMessagesTest {
                 .client()
                 .tagImageCmd(TestImages.IDLE, registry.host() + "/team/app", "latest")
                 .exec();
-        file = machine.write(
+        file = host.write(
                         "words.yml",
                         "services:\n  app:\n    image: " + image + "\n    deploy: {update_config: {monitor: 1s}}\n")
                 .toString();
         registry.refuses(404, error("MANIFEST_UNKNOWN", "manifest unknown"));
-        var first = machine.run("deploy", "-c", file, "words");
+        var first = host.run("deploy", "-c", file, "words");
         assertThat(first.code()).as(first.all()).isZero();
         assertThat(first.errors())
                 .contains("WARNING: cannot resolve the digest of image " + image
@@ -55,7 +55,7 @@ class RegistryMessagesTest {
 
     @AfterAll
     static void stop() {
-        var _ = machine.ask("rm", "words");
+        var _ = host.query("rm", "words");
         registry.close();
     }
 
@@ -76,7 +76,7 @@ class RegistryMessagesTest {
     }
 
     @Test
-    void whatRegistriesSayWhoWantAnotherLoginLeadsToTheRemedy() {
+    void aRegistrysRequestForOtherCredentialsLeadsToTheRemedy() {
         var remedy = "run docker login " + registry.host() + ", then deploy with --with-registry-auth";
         for (var message : List.of("denied", "Your authorization token has expired. Reauthenticate and try again.")) {
             registry.refuses(403, error("DENIED", message));
@@ -87,38 +87,38 @@ class RegistryMessagesTest {
     }
 
     private static void unchecked(String... words) {
-        var ended = machine.ask("deploy", "-c", file, "words");
+        var ended = host.query("deploy", "-c", file, "words");
         assertThat(ended.code()).as(ended.all()).isZero();
         assertThat(ended.errors())
                 .contains("service words_app")
                 .contains(words)
                 .contains("no known changes: could not check the image of words_app");
         assertThat(ended.errors().lines()).allSatisfy(line -> assertThat(line).hasSizeLessThan(700));
-        var diff = machine.ask("diff", "-c", file, "words");
+        var diff = host.query("diff", "-c", file, "words");
         assertThat(diff.output()).contains("no known changes").contains(words);
     }
 
     @Test
-    void anImageForOtherMachinesIsNotPlacedHere() throws IOException {
-        registry.answers();
+    void anImageForOtherHostsIsNotPlacedHere() throws IOException {
+        registry.responds();
         // The second entry is not a platform but an attestation manifest.
         registry.has("team/elsewhere", "1", new Platform("linux", "s390x"), new Platform("unknown", "unknown"));
-        var elsewhere = machine.write(
-                "elsewhere.yml", "services:\n  app:\n    image: " + registry.host() + "/team/elsewhere:1\n");
-        var refused = machine.ask("deploy", "-c", elsewhere.toString(), "elsewhere");
+        var elsewhere =
+                host.write("elsewhere.yml", "services:\n  app:\n    image: " + registry.host() + "/team/elsewhere:1\n");
+        var refused = host.query("deploy", "-c", elsewhere.toString(), "elsewhere");
         assertThat(refused.code()).as(refused.all()).isEqualTo(6);
         assertThat(refused.errors()).contains("the image does not run on linux/");
     }
 
     @Test
-    void anImageThatWasBuiltAnewUnderItsNameIsTold() throws IOException {
+    void anImageThatWasBuiltAgainUnderItsNameIsReported() throws IOException {
         var engine = SHARED.engine().client();
         engine.tagImageCmd(TestImages.IDLE, "local/moved", "dev").exec();
-        var moved = machine.write(
+        var moved = host.write(
                         "moved.yml",
                         "services:\n  app: {image: 'local/moved:dev', deploy: {update_config: {monitor: 1s}}}\n")
                 .toString();
-        var first = machine.ask("deploy", "-c", moved, "moved");
+        var first = host.query("deploy", "-c", moved, "moved");
         assertThat(first.code()).as(first.all()).isZero();
         assertThat(first.errors()).doesNotContain("--force");
 
@@ -126,29 +126,29 @@ class RegistryMessagesTest {
         Await.until(
                 "a deploy warns about the older image",
                 Duration.ofSeconds(30),
-                () -> machine.ask("deploy", "-c", moved, "moved").errors().contains("older image"));
-        var second = machine.ask("deploy", "-c", moved, "moved");
+                () -> host.query("deploy", "-c", moved, "moved").errors().contains("older image"));
+        var second = host.query("deploy", "-c", moved, "moved");
         assertThat(second.code()).as(second.all()).isZero();
         assertThat(second.errors())
                 .contains("service moved_app: a task runs an older image than the one now tagged local/moved:dev")
                 .contains("to replace it, run stackctl service update --force moved_app");
 
-        var replaced = machine.ask("service", "update", "--force", "moved_app");
+        var replaced = host.query("service", "update", "--force", "moved_app");
         assertThat(replaced.code()).as(replaced.all()).isZero();
-        assertThat(machine.ask("deploy", "-c", moved, "moved").errors()).doesNotContain("--force");
-        assertThat(machine.ask("rm", "moved").code()).isZero();
+        assertThat(host.query("deploy", "-c", moved, "moved").errors()).doesNotContain("--force");
+        assertThat(host.query("rm", "moved").code()).isZero();
     }
 
     @Test
     void servicesByThemselvesWarnLikewise() {
         registry.refuses(403, error("DENIED", "denied"));
         var warning = "WARNING: cannot resolve the digest of image " + image + " for service ";
-        var created = machine.ask("service", "create", "--name", "alone", "--detach", image);
+        var created = host.query("service", "create", "--name", "alone", "--detach", image);
         assertThat(created.code()).as(created.all()).isZero();
         assertThat(created.errors()).contains(warning + "alone: ");
-        var updated = machine.ask("service", "update", "--detach", "--image", image, "alone");
+        var updated = host.query("service", "update", "--detach", "--image", image, "alone");
         assertThat(updated.code()).as(updated.all()).isZero();
         assertThat(updated.errors()).contains(warning + "alone: ");
-        assertThat(machine.ask("service", "rm", "alone").code()).isZero();
+        assertThat(host.query("service", "rm", "alone").code()).isZero();
     }
 }

@@ -45,7 +45,7 @@ class ReleasedNodesTest {
             var node = cluster.member(1);
             var host = node.host();
             host.run("export DOCKER_HOST=" + host.engine().address() + "\n" + ENGINE);
-            var data = Files.createDirectory(host.folder().resolve("data"));
+            var data = Files.createDirectory(host.directory().resolve("data"));
             var archive = RELEASED.resolve(commit).resolve("node.tar.gz");
             Commands.require(List.of("tar", "-xzf", archive.toString(), "-C", data.toString()));
             try {

@@ -22,14 +22,14 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("e2e")
 class RemoteDockerCliTest {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final int port = FreePorts.next();
     private LocalDaemon daemon;
 
     @BeforeEach
     void start() {
-        daemon = LocalDaemon.withPort(folder, "m", port);
+        daemon = LocalDaemon.withPort(directory, "m", port);
         daemon.init();
         daemon.good("swarm", "client", "create", "laptop", "--docker-certs", certificates());
         Await.until("the port is open", LocalDaemon.LIMIT, this::isOpen);
@@ -49,7 +49,7 @@ class RemoteDockerCliTest {
     }
 
     private String certificates() {
-        return folder.resolve("certificates").toString();
+        return directory.resolve("certificates").toString();
     }
 
     private DockerTool.Run run(List<String> global, String... arguments) throws Exception {
@@ -57,7 +57,7 @@ class RemoteDockerCliTest {
         command.addAll(global);
         command.addAll(List.of(arguments));
         var builder = new ProcessBuilder(command).redirectErrorStream(true);
-        builder.environment().put("DOCKER_CONFIG", folder.resolve("config").toString());
+        builder.environment().put("DOCKER_CONFIG", directory.resolve("config").toString());
         builder.environment().put("DOCKER_CERT_PATH", certificates());
         var process = builder.start();
         process.getOutputStream().close();
@@ -104,7 +104,7 @@ class RemoteDockerCliTest {
     }
 
     @Test
-    void nobodyElseGetsIn() throws Exception {
+    void noOtherCallerGetsIn() throws Exception {
         var withoutOne = run(
                 List.of(
                         "--tls",
@@ -120,7 +120,7 @@ class RemoteDockerCliTest {
                 "ls");
         assertThat(withoutOne.code()).as(withoutOne.text()).isNotZero();
         assertThat(withoutOne.text()).contains("certificate");
-        var again = daemon.ask("swarm", "client", "create", "other", "--docker-certs", certificates());
+        var again = daemon.query("swarm", "client", "create", "other", "--docker-certs", certificates());
         assertThat(again.err()).endsWith("ca.pem already exists: choose another directory\n");
         assertThat(daemon.good("swarm", "client", "ls", "--format", "{{.Name}}"))
                 .isEqualTo("laptop");

@@ -31,19 +31,19 @@ class RolesTest {
     private static final String ROOT = "unix:root@" + Host.name();
 
     private final int dockerPort = FreePorts.next();
-    private Path folder;
+    private Path directory;
     private LocalDaemon leader;
     private LocalDaemon follower;
 
     @BeforeAll
     void start(@TempDir Path temporary) throws IOException {
-        folder = temporary;
-        leader = new LocalDaemon(folder, "leader");
+        directory = temporary;
+        leader = new LocalDaemon(directory, "leader");
         leader.init();
-        follower = LocalDaemon.withPort(folder, "follower", dockerPort);
+        follower = LocalDaemon.withPort(directory, "follower", dockerPort);
         follower.join(leader, "manager");
         follower.awaitNodes("{{.Status}} {{.ManagerStatus}}", "Ready Leader", "Ready Reachable");
-        Files.writeString(folder.resolve("content"), "text");
+        Files.writeString(directory.resolve("content"), "text");
         for (var stack : List.of("shop", "blog")) {
             follower.good("deploy", "-c", file("app:1"), stack);
         }
@@ -61,7 +61,7 @@ class RolesTest {
     }
 
     private String file(String image) throws IOException {
-        return Files.writeString(folder.resolve(image.replace(':', '-') + ".yml"), """
+        return Files.writeString(directory.resolve(image.replace(':', '-') + ".yml"), """
                 services:
                   web:
                     image: "%s"
@@ -83,7 +83,7 @@ class RolesTest {
                 "create",
                 name,
                 "-o",
-                folder.resolve(name + ".pem").toString());
+                directory.resolve(name + ".pem").toString());
         follower.good(Stream.concat(command, Stream.of(options)).toArray(String[]::new));
     }
 
@@ -92,9 +92,9 @@ class RolesTest {
                 "--host",
                 "tcp://" + follower.address(),
                 "--certificate",
-                folder.resolve(client + ".pem").toString());
+                directory.resolve(client + ".pem").toString());
         return CliRun.configured(
-                folder.resolve("contexts"),
+                directory.resolve("contexts"),
                 Stream.concat(connection, Stream.of(arguments)).toArray(String[]::new));
     }
 
@@ -156,7 +156,7 @@ class RolesTest {
                 "needs role deploy",
                 "cp",
                 "shop_web:/etc/hostname",
-                folder.resolve("copied").toString());
+                directory.resolve("copied").toString());
     }
 
     @Test
@@ -211,7 +211,7 @@ class RolesTest {
     void localUsersAreRecordedThroughBothApis() throws IOException {
         assertThat(leader.good("history", "--format", "{{.Caller}}", "blog")).isEqualTo(ROOT);
         var request = ApiSocket.JSON.readTree("{\"Name\":\"from-docker\",\"Data\":\"eA==\"}");
-        assertThat(new ApiSocket(folder.resolve("follower/run/docker.sock"))
+        assertThat(new ApiSocket(directory.resolve("follower/run/docker.sock"))
                         .post("/configs/create", request)
                         .status())
                 .isEqualTo(201);
@@ -223,8 +223,8 @@ class RolesTest {
         Assumptions.assumeTrue(
                 Files.readAllLines(Path.of("/etc/group")).stream().anyMatch(line -> line.startsWith("docker:")),
                 "requires the docker group");
-        Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
-        var sockets = folder.resolve("follower/run");
+        Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
+        var sockets = directory.resolve("follower/run");
         for (var socket : List.of("stackctl.sock", "docker.sock")) {
             var attributes = Files.readAttributes(sockets.resolve(socket), PosixFileAttributes.class);
             assertThat(attributes.group().getName() + " " + PosixFilePermissions.toString(attributes.permissions()))
@@ -241,7 +241,7 @@ class RolesTest {
                         "config",
                         "create",
                         "from-nobody",
-                        folder.resolve("content").toString())
+                        directory.resolve("content").toString())
                 .redirectErrorStream(true)
                 .start();
         var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
@@ -257,12 +257,12 @@ class RolesTest {
                 "create",
                 "laptop",
                 "--docker-certs",
-                folder.resolve("certificates").toString());
+                directory.resolve("certificates").toString());
         Await.until(
                 "the port responds",
                 LocalDaemon.LIMIT,
                 () -> docker("service", "ls").contains("shop_web"));
-        docker("config", "create", "from-laptop", folder.resolve("content").toString());
+        docker("config", "create", "from-laptop", directory.resolve("content").toString());
         assertThat(leader.good("events", "--filter", "name=from-laptop")).endsWith("(cert:laptop)");
 
         follower.good("swarm", "client", "update", "laptop", "--role", "deploy", "--stack", "*");
@@ -272,7 +272,7 @@ class RolesTest {
                 LocalDaemon.LIMIT,
                 () -> docker("service", "ls").contains("the Docker API needs role admin"));
         assertThat(docker("ps")).contains("the Docker API needs role admin");
-        assertThat(follower.ask(
+        assertThat(follower.query(
                                 "swarm",
                                 "client",
                                 "create",
@@ -280,7 +280,7 @@ class RolesTest {
                                 "--role",
                                 "view",
                                 "--docker-certs",
-                                folder.resolve("x").toString())
+                                directory.resolve("x").toString())
                         .err())
                 .contains("--docker-certs needs the admin role");
     }
@@ -291,9 +291,9 @@ class RolesTest {
         var builder = new ProcessBuilder(
                         Stream.concat(connection, Stream.of(arguments)).toList())
                 .redirectErrorStream(true);
-        builder.environment().put("DOCKER_CONFIG", folder.resolve("docker").toString());
+        builder.environment().put("DOCKER_CONFIG", directory.resolve("docker").toString());
         builder.environment()
-                .put("DOCKER_CERT_PATH", folder.resolve("certificates").toString());
+                .put("DOCKER_CERT_PATH", directory.resolve("certificates").toString());
         try (var output = builder.start().getInputStream()) {
             return new String(output.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {

@@ -42,7 +42,7 @@ class RollingUpgradeTest {
             upgrade(first);
             Await.until("the format is raised", LIMIT, () -> all.stream().anyMatch(RollingUpgradeTest::raised));
             create(second, "in-the-new-format");
-            assertThat(third.ask("config", "ls", "-q").output().lines()).hasSize(3);
+            assertThat(third.query("config", "ls", "-q").output().lines()).hasSize(3);
 
             third.killDaemon();
             third.restartDaemon(Map.of());
@@ -51,28 +51,28 @@ class RollingUpgradeTest {
                     .contains("was written by a newer version of stackctl: upgrade this node");
             third.restartDaemon(NewerBuild.ENVIRONMENT);
             ManagersTest.awaitManagers(third, 1, 2);
-            assertThat(third.ask("config", "ls", "-q").output().lines()).hasSize(3);
+            assertThat(third.query("config", "ls", "-q").output().lines()).hasSize(3);
         }
     }
 
-    private static void upgrade(Installation machine) throws Exception {
-        machine.killDaemon();
-        machine.restartDaemon(NewerBuild.ENVIRONMENT);
-        ManagersTest.awaitManagers(machine, 1, 2);
+    private static void upgrade(Installation host) throws Exception {
+        host.killDaemon();
+        host.restartDaemon(NewerBuild.ENVIRONMENT);
+        ManagersTest.awaitManagers(host, 1, 2);
     }
 
-    private static void create(Installation machine, String name) {
+    private static void create(Installation host, String name) {
         Await.until(
                 name + " is created",
                 LIMIT,
-                () -> machine.ask(name.getBytes(StandardCharsets.UTF_8), "config", "create", name, "-")
+                () -> host.query(name.getBytes(StandardCharsets.UTF_8), "config", "create", name, "-")
                                 .code()
                         == 0);
     }
 
-    private static boolean raised(Installation machine) {
+    private static boolean raised(Installation host) {
         try {
-            return Files.readString(machine.daemonLog()).contains(NewerBuild.RAISED);
+            return Files.readString(host.daemonLog()).contains(NewerBuild.RAISED);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

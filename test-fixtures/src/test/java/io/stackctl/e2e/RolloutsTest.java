@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("e2e")
 class RolloutsTest {
     private static TestEngine engine;
-    private static Installation machine;
+    private static Installation host;
 
     @TempDir
     static Path root;
@@ -28,12 +28,12 @@ class RolloutsTest {
     @BeforeAll
     static void start() throws IOException {
         engine = TestEngine.start(EngineOptions.withLiveRestore());
-        machine = Installation.founded(root, engine.host());
+        host = Installation.founded(root, engine.host());
     }
 
     @AfterAll
     static void stop() {
-        machine.close();
+        host.close();
         engine.close();
     }
 
@@ -45,7 +45,7 @@ class RolloutsTest {
 
     /** A different {@code release} replaces the tasks. {@code migration} is the pre-deploy command. */
     private static Installation.Ended deploy(String release, String migration, String... options) throws IOException {
-        var file = machine.write("stack.yml", """
+        var file = host.write("stack.yml", """
                 services:
                   web:
                     image: %s
@@ -58,14 +58,14 @@ class RolloutsTest {
         var words = new ArrayList<>(List.of("deploy", "-c", file.toString()));
         words.addAll(List.of(options));
         words.add("demo");
-        return machine.ask(words.toArray(String[]::new));
+        return host.query(words.toArray(String[]::new));
     }
 
     private static long running(String release) {
         long count = 0;
         for (int slot = 1; slot <= 3; slot++) {
-            var said = machine.ask("exec", "demo_web." + slot, "sh", "-c", "echo $RELEASE");
-            count += said.output().strip().equals(release) ? 1 : 0;
+            var output = host.query("exec", "demo_web." + slot, "sh", "-c", "echo $RELEASE");
+            count += output.output().strip().equals(release) ? 1 : 0;
         }
         return count;
     }
@@ -76,7 +76,7 @@ class RolloutsTest {
         assertThat(failed.code()).as(failed.all()).isEqualTo(3);
         assertThat(failed.errors()).contains("no such column", "revision", "failed");
         assertThat(running("1")).isEqualTo(3);
-        assertThat(machine.ask("logs", "demo_web-pre-deploy").output()).contains("no such column");
+        assertThat(host.query("logs", "demo_web-pre-deploy").output()).contains("no such column");
     }
 
     @Test
@@ -85,25 +85,25 @@ class RolloutsTest {
         assertThat(held.code()).as(held.all()).isZero();
         assertThat(held.errors()).contains("1 of 3 tasks have the new version");
         assertThat(running("2")).isEqualTo(1);
-        assertThat(machine.ask("history", "demo").output()).contains("canary");
+        assertThat(host.query("history", "demo").output()).contains("canary");
 
-        var aborted = machine.ask("abort", "demo");
+        var aborted = host.query("abort", "demo");
         assertThat(aborted.code()).as(aborted.all()).isZero();
         assertThat(running("1")).isEqualTo(3);
 
         deploy("3", "true", "--canary", "1");
-        var promoted = machine.ask("promote", "demo");
+        var promoted = host.query("promote", "demo");
         assertThat(promoted.code()).as(promoted.all()).isZero();
         assertThat(running("3")).isEqualTo(3);
     }
 
     @Test
     void aStackIsStoppedAndComesBackWithAsManyTasks() {
-        var stopped = machine.ask("stop", "demo");
+        var stopped = host.query("stop", "demo");
         assertThat(stopped.code()).as(stopped.all()).isZero();
-        assertThat(machine.ask("services", "demo").output()).contains("0/0 (stopped)");
+        assertThat(host.query("services", "demo").output()).contains("0/0 (stopped)");
 
-        var started = machine.ask("start", "demo");
+        var started = host.query("start", "demo");
         assertThat(started.code()).as(started.all()).isZero();
         assertThat(running("1")).isEqualTo(3);
     }

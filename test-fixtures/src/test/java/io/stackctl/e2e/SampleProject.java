@@ -61,7 +61,7 @@ public final class SampleProject implements AutoCloseable {
 
     private final LabCluster cluster = new LabCluster(Lab.start(NODES + 1), 1);
     private final Host client = cluster.member(NODES + 1).host();
-    private final Path certificate = client.folder().resolve("client.pem");
+    private final Path certificate = client.directory().resolve("client.pem");
     private int commands;
 
     public static SampleProject start() {
@@ -136,11 +136,11 @@ public final class SampleProject implements AutoCloseable {
 
     /** Runs shell commands in the project directory, and returns their output. They must succeed. */
     public String run(String script) {
-        var log = client.folder().resolve("command-" + ++commands + ".log");
+        var log = client.directory().resolve("command-" + ++commands + ".log");
         var environment = Map.of(
                 "DOCKER_HOST", client.engine().address(),
-                "DOCKER_CONFIG", client.folder().resolve("docker-config").toString(),
-                "STACKCTL_CONFIG", client.folder().resolve("config").toString(),
+                "DOCKER_CONFIG", client.directory().resolve("docker-config").toString(),
+                "STACKCTL_CONFIG", client.directory().resolve("config").toString(),
                 "STACKCTL_HOST", "tcp://" + manager().address(),
                 "STACKCTL_CERTIFICATE", certificate.toString());
         // A host process must live long enough to be found, so the shell waits to be killed.

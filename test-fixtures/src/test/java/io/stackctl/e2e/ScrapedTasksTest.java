@@ -24,12 +24,12 @@ class ScrapedTasksTest {
     static final SharedNode SHARED = new SharedNode();
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void eachTaskIsFoundAndRead() throws Exception {
-        var machine = SHARED.machine();
-        var file = machine.write("metered.yml", """
+        var host = SHARED.host();
+        var file = host.write("metered.yml", """
                 services:
                   web:
                     image: %s
@@ -37,10 +37,10 @@ class ScrapedTasksTest {
                     stop_grace_period: 1s
                     deploy: {replicas: 2}
                 """.formatted(TestImages.BOX));
-        assertThat(machine.ask("deploy", "--resolve-image", "never", "-c", file.toString(), "metered")
+        assertThat(host.query("deploy", "--resolve-image", "never", "-c", file.toString(), "metered")
                         .code())
                 .isZero();
-        Files.writeString(folder.resolve("prometheus.yml"), """
+        Files.writeString(directory.resolve("prometheus.yml"), """
                 global: {scrape_interval: 1s}
                 scrape_configs:
                   - job_name: tasks
@@ -48,34 +48,34 @@ class ScrapedTasksTest {
                       - {host: "unix://%s", role: tasks, refresh_interval: 1s, filters: [{name: service, values: [metered_web]}]}
                     relabel_configs:
                       - {source_labels: [__meta_dockerswarm_task_slot], target_label: slot}
-                """.formatted(machine.dockerSocket()));
+                """.formatted(host.dockerSocket()));
         int port = FreePorts.next();
         var process = new ProcessBuilder(
                         Commands.path("prometheus", "prometheus"),
                         "--config.file=prometheus.yml",
                         "--storage.tsdb.path=data",
                         "--web.listen-address=127.0.0.1:" + port)
-                .directory(folder.toFile())
+                .directory(directory.toFile())
                 .redirectErrorStream(true)
-                .redirectOutput(folder.resolve("prometheus.log").toFile())
+                .redirectOutput(directory.resolve("prometheus.log").toFile())
                 .start();
         try {
             Await.until("both tasks are scraped", LocalDaemon.LIMIT, () -> {
-                var answer = ask(port);
+                var response = query(port);
                 return List.of("\"slot\":\"1\"", "\"slot\":\"2\"", ",\"3\"]").stream()
-                        .allMatch(answer::contains);
+                        .allMatch(response::contains);
             });
         } finally {
             process.destroy();
             process.waitFor();
-            assertThat(machine.ask("rm", "metered").code()).isZero();
+            assertThat(host.query("rm", "metered").code()).isZero();
         }
     }
 
-    private static String ask(int port) {
+    private static String query(int port) {
         var query = URI.create("http://127.0.0.1:" + port + "/api/v1/query?query=visits");
-        try (var answer = query.toURL().openStream()) {
-            return new String(answer.readAllBytes(), StandardCharsets.UTF_8);
+        try (var response = query.toURL().openStream()) {
+            return new String(response.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException notYet) {
             return "";
         }

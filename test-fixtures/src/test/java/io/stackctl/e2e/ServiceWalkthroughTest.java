@@ -20,7 +20,7 @@ class ServiceWalkthroughTest {
     static final SharedNode SHARED = new SharedNode();
 
     @Test
-    void aServiceIsMadeLookedAtScaledAndRemoved() {
+    void aServiceIsCreatedInspectedScaledAndRemoved() {
         var created = run("service create --replicas 1 --update-monitor 500ms --stop-grace-period 1s --name helloworld "
                 + TestImages.BOX + " ping 127.0.0.1");
         assertThat(created.code()).as(created.all()).isZero();
@@ -92,7 +92,7 @@ class ServiceWalkthroughTest {
     }
 
     private static Installation.Ended run(String line) {
-        return SHARED.machine().ask(line.split(" "));
+        return SHARED.host().query(line.split(" "));
     }
 
     private static String good(String line) {

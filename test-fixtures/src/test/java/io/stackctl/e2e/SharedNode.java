@@ -17,7 +17,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 final class SharedNode implements BeforeAllCallback {
     private @Nullable Both both;
 
-    private record Both(TestEngine engine, Installation machine) implements AutoCloseable {
+    private record Both(TestEngine engine, Installation host) implements AutoCloseable {
         static Both start() {
             var engine = TestEngine.start(EngineOptions.withLiveRestore());
             try {
@@ -33,7 +33,7 @@ final class SharedNode implements BeforeAllCallback {
 
         @Override
         public void close() {
-            machine.close();
+            host.close();
             engine.close();
         }
     }
@@ -49,7 +49,7 @@ final class SharedNode implements BeforeAllCallback {
         return Objects.requireNonNull(both).engine();
     }
 
-    Installation machine() {
-        return Objects.requireNonNull(both).machine();
+    Installation host() {
+        return Objects.requireNonNull(both).host();
     }
 }

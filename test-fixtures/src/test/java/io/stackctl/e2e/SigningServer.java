@@ -35,7 +35,7 @@ final class SigningServer implements AutoCloseable {
     SigningServer() throws Exception {
         server = HttpsServer.create(new InetSocketAddress(InetAddress.getByName(HOST), 0), 0);
         server.setHttpsConfigurator(new HttpsConfigurator(tls()));
-        server.createContext("/sign", this::answer);
+        server.createContext("/sign", this::respond);
         server.start();
     }
 
@@ -58,13 +58,13 @@ final class SigningServer implements AutoCloseable {
         return authority.issue(request, subject, Trust.CERTIFICATE_LIFE, Instant.now());
     }
 
-    private void answer(HttpExchange call) throws IOException {
-        var asked = JSON.readTree(call.getRequestBody().readAllBytes());
-        var pem = asked.path("certificate_request").asString("").replaceAll("-----[A-Z ]+-----|\\s", "");
-        var name = asked.path("subject").path("names").path(0);
+    private void respond(HttpExchange call) throws IOException {
+        var requested = JSON.readTree(call.getRequestBody().readAllBytes());
+        var pem = requested.path("certificate_request").asString("").replaceAll("-----[A-Z ]+-----|\\s", "");
+        var name = requested.path("subject").path("names").path(0);
         var role = name.path("OU").asString("").equals("swarm-manager") ? Node.Role.MANAGER : Node.Role.WORKER;
         var subject = new Subject(
-                new NodeId(asked.path("subject").path("CN").asString("")),
+                new NodeId(requested.path("subject").path("CN").asString("")),
                 role,
                 new ClusterId(name.path("O").asString("")));
         var reply = JSON.createObjectNode();

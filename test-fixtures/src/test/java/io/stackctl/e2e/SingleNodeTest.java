@@ -44,7 +44,7 @@ class SingleNodeTest {
 
     private final HttpClient http =
             HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(2)).build();
-    private Installation machine;
+    private Installation host;
     private int port;
 
     @BeforeAll
@@ -59,13 +59,13 @@ class SingleNodeTest {
 
     @BeforeEach
     void init() throws IOException {
-        machine = Installation.founded(root, engine.host());
+        host = Installation.founded(root, engine.host());
         port = FreePorts.next();
     }
 
     @AfterEach
     void leave() {
-        machine.close();
+        host.close();
         engine.clear();
     }
 
@@ -90,23 +90,23 @@ class SingleNodeTest {
     }
 
     private Installation.Ended deploy(String text) throws IOException {
-        machine.write("stack.yml", text);
-        return machine.run("deploy", "-c", "stack.yml", "demo");
+        host.write("stack.yml", text);
+        return host.run("deploy", "-c", "stack.yml", "demo");
     }
 
     @Test
-    void theDoctorFindsADaemonOfTheToolsOwnVersion() throws Exception {
-        var doctor = machine.run("doctor");
+    void theDoctorFindsADaemonOfTheClisOwnVersion() throws Exception {
+        var doctor = host.run("doctor");
         assertThat(doctor.output()).as(doctor.all()).containsPattern("(?m)^ok +daemon +version ");
     }
 
     @Test
-    void aStackConvergesAnswersChangesAndLeavesNothingBehind() throws Exception {
+    void aStackConvergesServesChangesAndLeavesNothingBehind() throws Exception {
         var first = deploy(stack(TestImages.ECHO));
         assertThat(first.code()).as(first.all()).isZero();
         awaitVersion("1");
         awaitEndOfClient();
-        assertThat(machine.ask("ps", "demo").output()).contains("demo_web.1", "demo_web.2", "demo_client.1");
+        assertThat(host.query("ps", "demo").output()).contains("demo_web.1", "demo_web.2", "demo_client.1");
         var before = containers("web");
 
         var again = deploy(stack(TestImages.ECHO));
@@ -117,7 +117,7 @@ class SingleNodeTest {
         assertThat(changed.code()).as(changed.all()).isZero();
         assertThat(get("/version")).contains("2");
 
-        assertThat(machine.ask("events", "--filter", "stack=demo", "--format", "{{.Type}} {{.Event}} {{.Name}}")
+        assertThat(host.query("events", "--filter", "stack=demo", "--format", "{{.Type}} {{.Event}} {{.Name}}")
                         .output()
                         .lines())
                 .contains(
@@ -126,15 +126,15 @@ class SingleNodeTest {
                         "service update demo_web",
                         "stack settled demo");
 
-        var removed = machine.run("rm", "demo");
+        var removed = host.run("rm", "demo");
         assertThat(removed.code()).as(removed.all()).isZero();
-        assertThat(machine.ask("ls", "--format", "{{.Name}}").output()).isEmpty();
+        assertThat(host.query("ls", "--format", "{{.Name}}").output()).isEmpty();
         Await.until("no container is left", LIMIT, () -> containers("").isEmpty());
         assertThat(get("/")).isEmpty();
 
         var anew = deploy(stack(TestImages.ECHO));
         assertThat(anew.code()).as(anew.all()).isZero();
-        assertThat(machine.daemonRuns()).isTrue();
+        assertThat(host.daemonRuns()).isTrue();
     }
 
     @Test
@@ -144,16 +144,16 @@ class SingleNodeTest {
         awaitEndOfClient();
         var before = containers("");
 
-        machine.killDaemon();
+        host.killDaemon();
         assertThat(get("/")).isEmpty();
         long killed = System.nanoTime();
-        machine.restartDaemon();
+        host.restartDaemon();
 
         Await.until("the port is served again", LIMIT, () -> get("/version").isPresent());
         System.out.printf(
                 "after kill -9: the port is served again after %d ms%n",
                 Duration.ofNanos(System.nanoTime() - killed).toMillis());
-        machine.awaitDaemon();
+        host.awaitDaemon();
         var again = deploy(stack(TestImages.ECHO));
         assertThat(again.code()).as(again.all()).isZero();
         assertThat(containers("")).isEqualTo(before);
@@ -162,7 +162,7 @@ class SingleNodeTest {
     @Test
     void aSecretReachesItsTaskAndNothingElse() throws Exception {
         var canary = SecretCanary.random();
-        var created = machine.run(canary.bytes(), "secret", "create", "password", "-");
+        var created = host.run(canary.bytes(), "secret", "create", "password", "-");
         assertThat(created.code()).as(created.all()).isZero();
         var deployed = deploy("""
                 services:
@@ -181,15 +181,15 @@ class SingleNodeTest {
         Await.until(
                 "the task has read it",
                 LIMIT,
-                () -> machine.ask("logs", "demo_reader").output().contains(canary.md5()));
-        canary.assertAbsentFrom(machine.data());
+                () -> host.query("logs", "demo_reader").output().contains(canary.md5()));
+        canary.assertAbsentFrom(host.data());
         canary.assertAbsentFrom(engine.dataRoot());
-        canary.assertAbsentFrom(machine.daemonLog());
+        canary.assertAbsentFrom(host.daemonLog());
         canary.assertAbsentFromProcesses();
     }
 
     @Test
-    void anImageThatIsNotThereFailsTheDeployWithTheEnginesOwnWords() throws Exception {
+    void anImageThatIsNotThereFailsTheDeployWithTheEnginesOwnMessage() throws Exception {
         var failed = deploy("""
                 services:
                   web:
@@ -199,33 +199,33 @@ class SingleNodeTest {
                 """);
         assertThat(failed.code()).as(failed.all()).isEqualTo(4);
         assertThat(failed.errors()).contains("demo/web", "registry.invalid/nothing:1");
-        var ps = machine.ask("ps", "--no-trunc", "demo");
+        var ps = host.query("ps", "--no-trunc", "demo");
         assertThat(ps.output()).contains("registry.invalid");
     }
 
     @Test
     void aPortOfAnotherProcessIsNamedAndServedOnceThatProcessHasLetGoOfIt() throws Exception {
-        try (var stranger = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-            var holder = "port " + stranger.getLocalPort() + "/tcp is in use (127.0.0.1) by java (pid ";
+        try (var unknown = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+            var holder = "port " + unknown.getLocalPort() + "/tcp is in use (127.0.0.1) by java (pid ";
             var refused = deploy(stack(TestImages.ECHO));
             assertThat(refused.code()).as(refused.all()).isEqualTo(1);
             assertThat(refused.errors()).contains(holder);
-            assertThat(machine.ask("ls").output()).doesNotContain("demo");
+            assertThat(host.query("ls").output()).doesNotContain("demo");
 
             // Without tasks it is only a warning. After that the port is no longer new, just as if it had been taken
             // later.
-            var idle = machine.write("idle.yml", stack(TestImages.ECHO).replace("replicas: 2", "replicas: 0"));
-            assertThat(machine.ask("deploy", "--detach", "-c", idle.toString(), "demo")
+            var idle = host.write("idle.yml", stack(TestImages.ECHO).replace("replicas: 2", "replicas: 0"));
+            assertThat(host.query("deploy", "--detach", "-c", idle.toString(), "demo")
                             .errors())
                     .contains("WARNING: service demo_web", holder);
-            var file = machine.write("stack.yml", stack(TestImages.ECHO)).toString();
-            assertThat(machine.ask("deploy", "--detach", "-c", file, "demo").code())
+            var file = host.write("stack.yml", stack(TestImages.ECHO)).toString();
+            assertThat(host.query("deploy", "--detach", "-c", file, "demo").code())
                     .isZero();
             Await.until(
                     "the tasks report which process has their port",
                     LIMIT,
-                    () -> machine.ask("ps", "--no-trunc", "demo").output().contains(holder));
-            var waited = machine.run("deploy", "--timeout", "3s", "-c", file, "demo");
+                    () -> host.query("ps", "--no-trunc", "demo").output().contains(holder));
+            var waited = host.run("deploy", "--timeout", "3s", "-c", file, "demo");
             assertThat(waited.code()).as(waited.all()).isEqualTo(5);
             assertThat(waited.all()).contains(holder);
             assertThat(containers("web")).isEmpty();
@@ -237,57 +237,56 @@ class SingleNodeTest {
 
     @Test
     void anInitWhileTheDaemonComesBackLeavesTheNodeWhoItIs() throws Exception {
-        var identity = Files.readString(machine.data().resolve("node.properties"));
-        machine.killDaemon();
-        machine.restartDaemon();
+        var identity = Files.readString(host.data().resolve("node.properties"));
+        host.killDaemon();
+        host.restartDaemon();
 
-        Await.until("the daemon listens", LIMIT, machine::listens);
-        var init = machine.run("swarm", "init");
+        Await.until("the daemon listens", LIMIT, host::listens);
+        var init = host.run("swarm", "init");
 
         assertThat(init.code()).as(init.all()).isEqualTo(1);
         assertThat(init.errors()).contains("already part of a swarm");
-        assertThat(machine.data().resolve("node.properties")).hasContent(identity);
+        assertThat(host.data().resolve("node.properties")).hasContent(identity);
     }
 
     @Test
     void aSecondDaemonLeavesTheSocketOfTheFirstAlone() throws Exception {
-        var second = machine.runSecondDaemon();
+        var second = host.runSecondDaemon();
         assertThat(second.code()).as(second.all()).isEqualTo(1);
         assertThat(second.errors()).contains("another stackctl daemon (process ", "--run-dir");
-        var info = machine.ask("info");
+        var info = host.query("info");
         assertThat(info.code()).as(info.all()).isZero();
     }
 
     @Test
-    void aDaemonThatCannotTakeItsPlaceInItsClusterSaysWhy() throws Exception {
-        var properties = machine.data().resolve("node.properties");
+    void aDaemonThatCannotTakeItsPlaceInItsClusterReportsWhy() throws Exception {
+        var properties = host.data().resolve("node.properties");
         var right = Files.readString(properties);
-        machine.killDaemon();
+        host.killDaemon();
         Files.writeString(properties, right.replaceFirst("node=.*", "node=someone"));
 
-        var init =
-                machine.run("swarm", "init", "--data-dir", machine.data().toString(), "--docker-host", engine.host());
+        var init = host.run("swarm", "init", "--data-dir", host.data().toString(), "--docker-host", engine.host());
 
         assertThat(init.code()).as(init.all()).isEqualTo(1);
         assertThat(init.errors()).contains("the daemon exited with code 1", "belongs to", "not to someone");
         Files.writeString(properties, right);
-        machine.restartDaemon();
-        machine.awaitDaemon();
+        host.restartDaemon();
+        host.awaitDaemon();
     }
 
     @Test
-    void mistakesAreNamedWhereTheyAreAndChangeNothing() throws Exception {
+    void errorsAreNamedWhereTheyAreAndChangeNothing() throws Exception {
         var bad = deploy("services:\n  web:\n    imagee: a\n    image: b\n    ports: [\"99999:80\"]\n");
         assertThat(bad.code()).as(bad.all()).isEqualTo(1);
         assertThat(bad.errors()).contains("stack.yml:3", "stack.yml:5");
-        assertThat(machine.ask("ls", "--format", "{{.Name}}").output()).isEmpty();
+        assertThat(host.query("ls", "--format", "{{.Name}}").output()).isEmpty();
 
         var missing = deploy(
                 "services:\n  web:\n    image: a\n    secrets: [pasword]\nsecrets:\n  pasword: {external: true}\n");
         assertThat(missing.code()).as(missing.all()).isEqualTo(1);
         assertThat(missing.errors()).contains("pasword");
 
-        var unknown = machine.ask("ps", "nothing");
+        var unknown = host.query("ps", "nothing");
         assertThat(unknown.code()).as(unknown.all()).isEqualTo(1);
         assertThat(unknown.all()).contains("nothing");
     }
@@ -296,7 +295,7 @@ class SingleNodeTest {
         Await.until(
                 "the client has completed",
                 LIMIT,
-                () -> machine.ask("ps", "demo").output().contains("Complete"));
+                () -> host.query("ps", "demo").output().contains("Complete"));
     }
 
     private void awaitVersion(String version) {

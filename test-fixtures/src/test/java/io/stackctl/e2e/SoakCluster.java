@@ -175,7 +175,7 @@ final class SoakCluster {
         }
         waitAtMost(downtime, new CompletableFuture<>());
         members.forEach(powerOff ? Member::powerOn : Member::startDaemon);
-        members.forEach(member -> member.host().engine().awaitAnswer());
+        members.forEach(member -> member.host().engine().awaitResponse());
         members.forEach(Member::awaitDaemon);
         awaitNodes();
     }

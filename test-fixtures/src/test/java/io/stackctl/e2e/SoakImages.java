@@ -60,7 +60,7 @@ final class SoakImages {
                         head -c 8000000 /dev/urandom > filler
                         tar -c . | '%s' -H '%s' import -c 'CMD ["/bin/serve"]' -c 'ENV PATH=/bin' - %s
                         """.formatted(
-                        builder.host().folder(),
+                        builder.host().directory(),
                         Commands.path("busybox", "busybox-static"),
                         builder.write("serve", SERVER),
                         builder.write("respond", RESPOND),

@@ -19,15 +19,15 @@ class StartTest {
             "com.google.protobuf.Descriptors ", "io.netty.channel.epoll.Epoll ", "picocli.CommandLine$Interpreter ");
 
     @Test
-    void aListOfTasksLoadsNoMoreClassesThanItDid(@TempDir Path folder) throws IOException, InterruptedException {
+    void aListOfTasksLoadsNoMoreClassesThanItDid(@TempDir Path directory) throws IOException, InterruptedException {
         AotCaches.make();
-        var file = Files.writeString(folder.resolve("stack.yml"), "services: {web: {image: \"web:1\"}}\n");
-        try (var daemon = new LocalDaemon(folder, "m")) {
+        var file = Files.writeString(directory.resolve("stack.yml"), "services: {web: {image: \"web:1\"}}\n");
+        try (var daemon = new LocalDaemon(directory, "m")) {
             daemon.init();
             daemon.good("deploy", "--detach", "--resolve-image", "never", "-c", file.toString(), "app");
 
-            var loaded = folder.resolve("loaded");
-            var output = folder.resolve("output");
+            var loaded = directory.resolve("loaded");
+            var output = directory.resolve("output");
             // Disable the AOT cache, which also holds classes that this command may not need.
             var command = new ProcessBuilder("../bin/stackctl", "ps", "app")
                     .redirectErrorStream(true)

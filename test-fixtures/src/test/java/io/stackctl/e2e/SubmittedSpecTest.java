@@ -22,16 +22,16 @@ class SubmittedSpecTest {
     private static final String CONSTRAINT = "/Spec/TaskTemplate/Placement/Constraints/0";
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private LocalDaemon daemon;
     private ApiSocket api;
 
     @BeforeEach
     void start() {
-        daemon = new LocalDaemon(folder, "m");
+        daemon = new LocalDaemon(directory, "m");
         daemon.init();
-        api = new ApiSocket(folder.resolve("m").resolve("run").resolve("docker.sock"));
+        api = new ApiSocket(directory.resolve("m").resolve("run").resolve("docker.sock"));
     }
 
     @AfterEach
@@ -104,11 +104,11 @@ class SubmittedSpecTest {
 
     @Test
     void aDnsEntryThatIsNoAddressIsReportedAndNeverReachesClients() throws IOException {
-        var file = Files.writeString(folder.resolve("stack.yml"), """
+        var file = Files.writeString(directory.resolve("stack.yml"), """
                 services:
                   web: {image: app:1, dns: [pihole, 192.0.2.53], deploy: {replicas: 0}}
                 """);
-        var deploy = daemon.ask("deploy", "--resolve-image", "never", "-c", file.toString(), "shop");
+        var deploy = daemon.query("deploy", "--resolve-image", "never", "-c", file.toString(), "shop");
         assertThat(deploy.code()).as(deploy.all()).isZero();
         assertThat(deploy.all()).contains("it is not an IP address");
         var service = api.get("/services/shop_web").body();
@@ -122,7 +122,7 @@ class SubmittedSpecTest {
             assertThat(after.path(field)).as(field).isEqualTo(service.path(field));
         }
         assertThat(after.path("PreviousSpec")).isEqualTo(service.path("Spec"));
-        assertThat(daemon.ask("service", "update", "--detach", "--dns-add", "other", "shop_web")
+        assertThat(daemon.query("service", "update", "--detach", "--dns-add", "other", "shop_web")
                         .all())
                 .contains("expected an IP address");
     }

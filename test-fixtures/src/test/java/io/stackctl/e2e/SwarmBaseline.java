@@ -41,12 +41,12 @@ public final class SwarmBaseline implements AutoCloseable {
         } catch (InterruptedException e) {
             throw new IllegalStateException(e);
         }
-        var said = Files.readString(output);
+        var message = Files.readString(output);
         if (process.exitValue() != 0) {
             throw new IllegalStateException("docker exited with code %d: %s\n%s"
-                    .formatted(process.exitValue(), String.join(" ", command), said));
+                    .formatted(process.exitValue(), String.join(" ", command), message));
         }
-        return said;
+        return message;
     }
 
     /** Waits until the containers of removed services are gone. */

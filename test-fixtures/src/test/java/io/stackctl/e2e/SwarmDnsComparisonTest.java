@@ -72,12 +72,12 @@ networks:
             // An engine that leaves a swarm sometimes keeps one of its networks, and with it the subnet.
             ours.deployed(ours.member(1), "demo", STACK.replace("10.71.", "10.72."));
 
-            assertThat(answers(ours, "")).containsExactlyInAnyOrderEntriesOf(swarm);
+            assertThat(responds(ours, "")).containsExactlyInAnyOrderEntriesOf(swarm);
             var remote = LabTask.of(ours.member(2), "demo_peer").addresses().getFirst();
             assertThat(LabTask.of(ours.member(1), "demo_peer").run("nslookup -type=ptr " + remote))
                     .as("busybox's form, which swarm mode does not answer")
                     .anyMatch(line -> line.contains("name = demo_peer."));
-            var embedded = answers(ours, DnsQueries.EMBEDDED);
+            var embedded = responds(ours, DnsQueries.EMBEDDED);
             // The engine answers for a local container itself, with its own name for the network.
             assertThat(embedded.remove("PTR ADDRESS1")).startsWith("CONTAINER1.");
             swarm.remove("PTR ADDRESS1");
@@ -92,7 +92,7 @@ networks:
         var token = docker(manager, "swarm", "join-token", "-q", "worker").getFirst();
         assertThat(docker(worker, "swarm", "join", "--token", token, manager.address()))
                 .contains("This node joined a swarm as a worker.");
-        var said = docker(
+        var output = docker(
                 manager,
                 "stack",
                 "deploy",
@@ -102,7 +102,7 @@ networks:
                 manager.write("swarm.yml", STACK).toString(),
                 "demo");
         Await.until(
-                "swarm mode runs the stack: " + said,
+                "swarm mode runs the stack: " + output,
                 LabCluster.LIMIT,
                 () -> containers(manager) == 2 && containers(worker) == 1);
         var client = new DnsQueries(LabTask.of(manager, "demo_client"));
@@ -111,13 +111,13 @@ networks:
                 LabCluster.LIMIT,
                 () -> client.addresses("tasks.peer").size() == 2);
 
-        var answers = answers(hosts, "");
+        var responses = responds(hosts, "");
 
         for (var member : List.of(worker, manager)) {
             docker(member, "swarm", "leave", "--force");
             Await.until("the swarm's containers are gone", LabCluster.LIMIT, () -> containers(member) == 0);
         }
-        return answers;
+        return responses;
     }
 
     private static int containers(Member member) {
@@ -125,7 +125,7 @@ networks:
     }
 
     /** The client's answer for each name, with placeholders for the peers' names, IDs and addresses. */
-    private static SortedMap<String, String> answers(LabCluster cluster, String server) {
+    private static SortedMap<String, String> responds(LabCluster cluster, String server) {
         var values = new TreeMap<String, String>();
         for (var member : cluster.members()) {
             var peer = LabTask.of(member, "demo_peer");
@@ -144,7 +144,7 @@ networks:
                             .orElseThrow());
         }
         var client = new DnsQueries(LabTask.of(cluster.member(1), "demo_client"), server);
-        var answers = new TreeMap<String, String>();
+        var responses = new TreeMap<String, String>();
         var queries = new TreeMap<String, String>();
         for (var name : NAMES) {
             for (var suffix : List.of("", ".demo_front", ".demo_back")) {
@@ -153,12 +153,12 @@ networks:
         }
         var records = client.addresses(List.copyOf(queries.values()));
         queries.forEach((form, name) ->
-                answers.put(form, withPlaceholders(records.getOrDefault(name, List.of()), values)));
+                responses.put(form, withPlaceholders(records.getOrDefault(name, List.of()), values)));
         for (var address : List.of("ADDRESS1", "ADDRESS2")) {
-            answers.put(
+            responses.put(
                     "PTR " + address, withPlaceholders(client.names(values.getOrDefault(address, address)), values));
         }
-        return answers;
+        return responses;
     }
 
     private static String withPlaceholders(List<String> records, SortedMap<String, String> values) {

@@ -32,11 +32,11 @@ class SwarmImportTest {
     private static final Duration LIMIT = Duration.ofMinutes(2);
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private TestEngine engine;
     private SwarmBaseline swarm;
-    private Installation machine;
+    private Installation host;
     private final HttpClient http =
             HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(2)).build();
 
@@ -45,18 +45,18 @@ class SwarmImportTest {
         // Swarm mode is incompatible with live-restore.
         engine = TestEngine.start(EngineOptions.plain());
         swarm = new SwarmBaseline(engine);
-        machine = Installation.founded(folder, engine.host());
+        host = Installation.founded(directory, engine.host());
     }
 
     @AfterEach
     void stop() throws IOException {
-        machine.close();
+        host.close();
         swarm.close();
         engine.close();
     }
 
     private void deployThere(String stack, String text) throws IOException {
-        var file = Files.writeString(folder.resolve(stack + "-old.yml"), text);
+        var file = Files.writeString(directory.resolve(stack + "-old.yml"), text);
         swarm.docker("stack", "deploy", "--resolve-image", "never", "-c", file.toString(), stack);
     }
 
@@ -71,9 +71,9 @@ class SwarmImportTest {
                 "--from-swarm",
                 engine.host(),
                 "--output",
-                folder.resolve("out").toString()));
+                directory.resolve("out").toString()));
         command.addAll(List.of(more));
-        return machine.ask(command.toArray(String[]::new));
+        return host.query(command.toArray(String[]::new));
     }
 
     private Optional<String> get(int port) {
@@ -95,8 +95,8 @@ class SwarmImportTest {
     void aStackMovesWithItsPortItsVolumeItsConfigsAndItsSecrets() throws Exception {
         int port = FreePorts.next();
         var canary = SecretCanary.random();
-        var secret = Files.write(folder.resolve("key"), canary.bytes());
-        Files.writeString(folder.resolve("page"), "hello\n");
+        var secret = Files.write(directory.resolve("key"), canary.bytes());
+        Files.writeString(directory.resolve("page"), "hello\n");
         deployThere("shop", """
                 version: "3.8"
                 services:
@@ -118,30 +118,30 @@ class SwarmImportTest {
         Await.until("the old stack responds", LIMIT, () -> get(port).isPresent());
         Await.until("the old stack runs", LIMIT, () -> oldStarted("shop_db"));
 
-        var ours = new DockerTool(machine.data().resolveSibling("run").resolve("docker.sock"), folder);
+        var ours = new DockerTool(host.data().resolveSibling("run").resolve("docker.sock"), directory);
         assertThat(ours.good("network", "ls", "--format", "{{.Name}}").lines())
                 .as("the old swarm's networks are not listed")
                 .contains("host")
                 .doesNotContain("shop_default");
 
-        var looked = importing();
-        assertThat(looked.code()).as(looked.all()).isZero();
-        assertThat(looked.output())
+        var checked = importing();
+        assertThat(checked.code()).as(checked.all()).isZero();
+        assertThat(checked.output())
                 .contains("(not applied)", "+ service web", "+ service db", "+ secret key", "+ config page");
-        assertThat(folder.resolve("out/shop.yml")).content().contains("data", "external: true", "shop_key");
-        assertThat(machine.ask("ls", "--format", "{{.Name}}").output()).isEmpty();
+        assertThat(directory.resolve("out/shop.yml")).content().contains("data", "external: true", "shop_key");
+        assertThat(host.query("ls", "--format", "{{.Name}}").output()).isEmpty();
         assertThat(there("shop_web")).isEqualTo("1/1");
 
-        var taken = machine.firstSubnet();
+        var taken = host.firstSubnet();
         swarm.docker("network", "create", "--driver", "overlay", "--subnet", taken, "other");
         // The daemon scans the host's networks at startup.
-        machine.killDaemon();
-        machine.restartDaemon();
-        machine.awaitDaemon();
+        host.killDaemon();
+        host.restartDaemon();
+        host.awaitDaemon();
 
         var moved = importing("--deploy", "shop");
         assertThat(moved.code()).as(moved.all()).isZero();
-        assertThat(machine.ask("network", "inspect", "shop_default", "--format", "{{json .IPAM.Config}}")
+        assertThat(host.query("network", "inspect", "shop_default", "--format", "{{json .IPAM.Config}}")
                         .output())
                 .as("the engine has no second network with the same addresses")
                 .contains("\"Subnet\"")
@@ -151,16 +151,16 @@ class SwarmImportTest {
         Await.until(
                 "the new stack has the volume, the config and the secret",
                 LIMIT,
-                () -> machine.ask("logs", "shop_db").output().contains(canary.md5()));
-        var lines = machine.ask("logs", "shop_db").output().lines().toList();
+                () -> host.query("logs", "shop_db").output().contains(canary.md5()));
+        var lines = host.query("logs", "shop_db").output().lines().toList();
         assertThat(lines).as("two starts, the page and the digest").hasSize(4);
         assertThat(lines).anyMatch(line -> line.endsWith("hello"));
-        var file = folder.resolve("out/shop.yml").toString();
-        var diff = machine.ask("diff", "--exit-code", "--resolve-image", "never", "-c", file, "shop");
+        var file = directory.resolve("out/shop.yml").toString();
+        var diff = host.query("diff", "--exit-code", "--resolve-image", "never", "-c", file, "shop");
         assertThat(diff.code()).as(diff.all()).isZero();
-        canary.assertAbsentFrom(folder.resolve("out"));
-        canary.assertAbsentFrom(machine.data());
-        canary.assertAbsentFrom(machine.daemonLog());
+        canary.assertAbsentFrom(directory.resolve("out"));
+        canary.assertAbsentFrom(host.data());
+        canary.assertAbsentFrom(host.daemonLog());
         Await.until("the old swarm has removed the task that read the secrets", LIMIT, this::readerIsGone);
         canary.assertAbsentFrom(engine.dataRoot());
         canary.assertAbsentFromProcesses();
@@ -172,7 +172,7 @@ class SwarmImportTest {
 
         var back = importing("--back", "shop");
         assertThat(back.code()).as(back.all()).isZero();
-        assertThat(machine.ask("ls", "--format", "{{.Name}}").output()).isEmpty();
+        assertThat(host.query("ls", "--format", "{{.Name}}").output()).isEmpty();
         Await.until("the old stack responds again", LIMIT, () -> get(port).isPresent());
     }
 
@@ -212,7 +212,7 @@ class SwarmImportTest {
 
         assertThat(failed.code()).as(failed.all()).isEqualTo(4);
         assertThat(failed.errors()).contains("once: rolling back to the old stack");
-        assertThat(machine.ask("ls", "--format", "{{.Name}}").output()).isEmpty();
+        assertThat(host.query("ls", "--format", "{{.Name}}").output()).isEmpty();
         assertThat(there("once_job")).endsWith("/1");
     }
 }

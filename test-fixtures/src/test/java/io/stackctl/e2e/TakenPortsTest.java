@@ -15,14 +15,14 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests ports that another program is using, with two daemons on one host. */
 class TakenPortsTest {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void aTakenPortIsRefusedWhereATaskMayRunAndNamedElsewhere() throws IOException {
         int port = FreePorts.next();
         var holder = "port " + port + "/tcp is in use";
-        try (var manager = new LocalDaemon(folder, "m");
-                var worker = new LocalDaemon(folder, "w");
+        try (var manager = new LocalDaemon(directory, "m");
+                var worker = new LocalDaemon(directory, "w");
                 var _ = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
             manager.init();
             worker.join(manager, "worker");
@@ -30,7 +30,7 @@ class TakenPortsTest {
 
             assertRefused(deploy(manager, "127.0.0.1:" + port, 1), holder);
             assertRefused(
-                    manager.ask(
+                    manager.query(
                             "service",
                             "create",
                             "-d",
@@ -42,22 +42,22 @@ class TakenPortsTest {
                             "a:1"),
                     holder);
             var project = Files.writeString(
-                    folder.resolve("compose.yml"),
+                    directory.resolve("compose.yml"),
                     "services: {web: {build: {dockerfile_inline: FROM scratch}, ports: ['127.0.0.1:%d:80']}}"
                             .formatted(port));
-            var unbuilt = manager.ask("deploy", "--project", "-c", project.toString(), "demo");
+            var unbuilt = manager.query("deploy", "--project", "-c", project.toString(), "demo");
             assertRefused(unbuilt, holder);
             assertThat(unbuilt.err()).doesNotContain("Building");
             assertThat(manager.good("service", "ls", "-q")).isEmpty();
 
             var free = deploy(manager, "127.0.0.1:" + FreePorts.next(), 1);
             assertThat(free.code()).as(free.all()).isZero();
-            assertRefused(manager.ask("service", "update", "-d", "--publish-add", port + ":81", "demo_web"), holder);
+            assertRefused(manager.query("service", "update", "-d", "--publish-add", port + ":81", "demo_web"), holder);
 
             var idle = deploy(manager, "127.0.0.1:" + port, 0);
             assertThat(idle.code()).as(idle.all()).isZero();
             assertThat(idle.err()).contains("WARNING: service demo_web: on node ", holder);
-            assertThat(manager.ask("doctor").out())
+            assertThat(manager.query("doctor").out())
                     .contains(", published " + holder, "subnets of 10.0.0.0/8 are in use", "addresses between nodes");
         }
     }
@@ -68,13 +68,13 @@ class TakenPortsTest {
     }
 
     private CliRun deploy(LocalDaemon manager, String published, int replicas) throws IOException {
-        var file = Files.writeString(folder.resolve("stack.yml"), """
+        var file = Files.writeString(directory.resolve("stack.yml"), """
                 services:
                   web:
                     image: a:1
                     ports: ["%s:80"]
                     deploy: {replicas: %d}
                 """.formatted(published, replicas));
-        return manager.ask("deploy", "--detach", "--resolve-image", "never", "-c", file.toString(), "demo");
+        return manager.query("deploy", "--detach", "--resolve-image", "never", "-c", file.toString(), "demo");
     }
 }

@@ -49,7 +49,7 @@ class TaskSocketTest {
     }
 
     @Test
-    void theEnginesSocketLeadsToTheClusterAndSurvivesDaemonRestarts() {
+    void theEnginesSocketRoutesToTheClusterAndSurvivesDaemonRestarts() {
         var compose = """
                 services:
                   proxy:
@@ -113,7 +113,7 @@ class TaskSocketTest {
     @Test
     void doctorNamesAContainerThatStillHasThePlainEngine() throws IOException {
         // A daemon that knows the engine by another path creates the container as an earlier version did.
-        var alias = Files.createSymbolicLink(manager.host().folder().resolve("alias.sock"), engineSocket(manager));
+        var alias = Files.createSymbolicLink(manager.host().directory().resolve("alias.sock"), engineSocket(manager));
         manager.restartDaemonWith("--docker-host", "unix://" + alias);
         cluster.awaitWhole();
         cluster.deployed(manager, "old", """
@@ -263,7 +263,7 @@ class TaskSocketTest {
     }
 
     private static Path run(Member member) {
-        return member.host().folder().resolve("run");
+        return member.host().directory().resolve("run");
     }
 
     private static Path engineSocket(Member member) {

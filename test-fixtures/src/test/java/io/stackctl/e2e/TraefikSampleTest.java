@@ -67,7 +67,7 @@ class TraefikSampleTest {
     }
 
     @Test
-    void traefikFindsWhoamiOnWhicheverMachineItIs() throws IOException {
+    void traefikFindsWhoamiOnWhicheverHostItIs() throws IOException {
         var _ = manager.good("network", "create", "--driver", "overlay", "traefik-public");
         var file = manager.write("docker-compose.yml", Files.readString(SAMPLE));
         var _ = manager.good("deploy", "--resolve-image", "never", "-c", file.toString(), "traefik");

@@ -46,7 +46,7 @@ class TraefikTest {
         cluster = LabCluster.found(1, 1);
         manager = cluster.member(1);
         entry = cluster.member(2).host().address();
-        acme = AcmeServer.start(cluster.lab().fabric(), manager.host().folder(), entry);
+        acme = AcmeServer.start(cluster.lab().fabric(), manager.host().directory(), entry);
         manager.good("network", "create", "--driver", "overlay", "traefik-public");
         manager.good("node", "update", "--label-add", "traefik.certificates=true", manager.name());
 
@@ -172,7 +172,7 @@ class TraefikTest {
                 "-c",
                 manager.write("slow.yml", sample).toString(),
                 "-c",
-                manager.host().folder().resolve("local.yml").toString());
+                manager.host().directory().resolve("local.yml").toString());
         cluster.deployed(manager, "direct", backend("direct", "traefik.swarm.lbswarm=false", "1s"));
         manager.good(Stream.of(List.of("deploy", "--resolve-image", "never"), files, List.of("slow"))
                 .flatMap(List::stream)
@@ -246,7 +246,7 @@ class TraefikTest {
 
     /** Sends requests back to back from before an update until after it, and returns their status codes. */
     private List<String> statusesWhileUpdating(String host, String service) throws IOException {
-        var statuses = Files.createTempFile(manager.host().folder(), "statuses", "");
+        var statuses = Files.createTempFile(manager.host().directory(), "statuses", "");
         var stop = Path.of(statuses + ".stop");
         var load = cluster.lab()
                 .fabric()

@@ -29,83 +29,83 @@ class TrustTest {
     }
 
     @Test
-    void aLockedManagerThatIsKilledKnowsNothingUntilItIsToldItsKey() throws Exception {
-        try (var machine = Installation.alone(root, engine())) {
-            assertThat(machine.ask("swarm", "unlock").errors()).contains("Error: This node is not part of a swarm");
-            var made = good(machine.ask("swarm", "init", "--autolock", "--listen-addr", machine.address()));
+    void aLockedManagerThatIsKilledKnowsNothingUntilItReceivesItsKey() throws Exception {
+        try (var host = Installation.alone(root, engine())) {
+            assertThat(host.query("swarm", "unlock").errors()).contains("Error: This node is not part of a swarm");
+            var made = good(host.query("swarm", "init", "--autolock", "--listen-addr", host.address()));
             var key = key(made);
             assertThat(made.output())
                     .contains("To unlock a swarm manager after it restarts, run the `stackctl swarm unlock`\n")
                     .contains("A restarted manager starts no tasks until it is unlocked");
-            assertThat(machine.ask("swarm", "unlock").errors()).contains("Error: swarm is not locked");
-            good(machine.ask("kept".getBytes(StandardCharsets.UTF_8), "config", "create", "kept", "-"));
-            assertThat(Files.readString(machine.data().resolve("raft/key"))).contains("locked yes");
-            Await.until("the certificate's key is encrypted", LIMIT, () -> sealed(machine));
+            assertThat(host.query("swarm", "unlock").errors()).contains("Error: swarm is not locked");
+            good(host.query("kept".getBytes(StandardCharsets.UTF_8), "config", "create", "kept", "-"));
+            assertThat(Files.readString(host.data().resolve("raft/key"))).contains("locked yes");
+            Await.until("the certificate's key is encrypted", LIMIT, () -> sealed(host));
 
-            kill(machine);
-            awaitLocked(machine);
-            assertThat(machine.ask("config", "ls").errors()).contains(LOCKED);
-            assertThat(machine.ask("swarm", "init").errors()).contains(LOCKED);
-            assertThat(machine.ask("swarm", "leave").errors()).contains("Swarm is encrypted and locked.");
-            assertThat(unlock(machine, "SWMKEY-1-wrong").errors())
+            kill(host);
+            awaitLocked(host);
+            assertThat(host.query("config", "ls").errors()).contains(LOCKED);
+            assertThat(host.query("swarm", "init").errors()).contains(LOCKED);
+            assertThat(host.query("swarm", "leave").errors()).contains("Swarm is encrypted and locked.");
+            assertThat(unlock(host, "SWMKEY-1-wrong").errors())
                     .contains("swarm could not be unlocked: invalid key provided");
-            good(unlock(machine, key));
-            awaitConfig(machine);
+            good(unlock(host, key));
+            awaitConfig(host);
 
-            var before = text(machine.data().resolve("raft/key"));
-            var rotated = good(machine.ask("swarm", "unlock-key", "--rotate", "-q"))
+            var before = text(host.data().resolve("raft/key"));
+            var rotated = good(host.query("swarm", "unlock-key", "--rotate", "-q"))
                     .output()
                     .strip();
             assertThat(rotated).isNotEqualTo(key);
-            Await.until("the key file has only the new key", LIMIT, () -> locksWithOneKeyBut(before, machine));
-            kill(machine);
-            awaitLocked(machine);
-            assertThat(unlock(machine, key).code()).isNotZero();
-            var file = machine.write("unlock-key", rotated + "\n");
-            good(machine.ask("swarm", "unlock", "--key-file", file.toString()));
-            awaitConfig(machine);
+            Await.until("the key file has only the new key", LIMIT, () -> locksWithOneKeyBut(before, host));
+            kill(host);
+            awaitLocked(host);
+            assertThat(unlock(host, key).code()).isNotZero();
+            var file = host.write("unlock-key", rotated + "\n");
+            good(host.query("swarm", "unlock", "--key-file", file.toString()));
+            awaitConfig(host);
 
-            assertThat(good(machine.ask("swarm", "update", "--autolock=false")).output())
+            assertThat(good(host.query("swarm", "update", "--autolock=false")).output())
                     .isEqualTo("Swarm updated.\n");
-            assertThat(machine.ask("swarm", "unlock-key").errors()).contains("no unlock key is set");
-            assertThat(machine.ask("swarm", "unlock-key", "--rotate").errors())
+            assertThat(host.query("swarm", "unlock-key").errors()).contains("no unlock key is set");
+            assertThat(host.query("swarm", "unlock-key", "--rotate").errors())
                     .contains("cannot rotate because autolock is not turned on");
             Await.until(
                     "the key file is unlocked",
                     LIMIT,
-                    () -> text(machine.data().resolve("raft/key")).contains("locked no"));
-            kill(machine);
-            machine.awaitDaemon();
-            awaitConfig(machine);
+                    () -> text(host.data().resolve("raft/key")).contains("locked no"));
+            kill(host);
+            host.awaitDaemon();
+            awaitConfig(host);
         }
     }
 
     @Test
     void theKeyThatASupervisorLaysDownUnlocksAtTheStart() throws Exception {
         var credentials = Files.createDirectory(root.resolve("credentials"));
-        try (var machine =
+        try (var host =
                 Installation.alone(root, engine(), java.util.Map.of("CREDENTIALS_DIRECTORY", credentials.toString()))) {
-            var made = good(machine.ask("swarm", "init", "--autolock", "--listen-addr", machine.address()));
-            good(machine.ask("kept".getBytes(StandardCharsets.UTF_8), "config", "create", "kept", "-"));
+            var made = good(host.query("swarm", "init", "--autolock", "--listen-addr", host.address()));
+            good(host.query("kept".getBytes(StandardCharsets.UTF_8), "config", "create", "kept", "-"));
             Files.writeString(credentials.resolve("stackctl-unlock-key"), key(made) + "\n");
-            kill(machine);
-            machine.awaitDaemon();
-            awaitConfig(machine);
+            kill(host);
+            host.awaitDaemon();
+            awaitConfig(host);
         }
     }
 
     @Test
-    void aRootIsRotatedWhenTheNodeThatWasAwayIsBack() throws Exception {
+    void aRootIsRotatedWhenTheNodeThatWasUnreachableIsBack() throws Exception {
         try (var first = Installation.founded(root, engine());
                 var second = Installation.alone(root, engine());
                 var worker = Installation.alone(root, engine())) {
             join(first, second, "manager");
             var oldToken = join(first, worker, "worker");
-            var before = good(first.ask("swarm", "ca")).output();
+            var before = good(first.query("swarm", "ca")).output();
             awaitReady(first, 3);
             worker.killDaemon();
 
-            assertThat(first.ask("swarm", "ca", "--ca-cert", "x").errors()).contains("requires the `--rotate` flag");
+            assertThat(first.query("swarm", "ca", "--ca-cert", "x").errors()).contains("requires the `--rotate` flag");
             var rotation = second.start("swarm", "ca", "--rotate");
             Await.until(
                     "both managers have certificates from the new root",
@@ -114,15 +114,15 @@ class TrustTest {
             assertThat(rotation.errorsSoFar()).contains("desired root digest: sha256:");
             // The rotation continues without the waiting CLI.
             rotation.process().destroyForcibly().waitFor();
-            assertThat(first.ask("info").output()).contains(" Root Rotation In Progress: true\n");
-            assertThat(first.ask("swarm", "ca").output()).isEqualTo(before);
+            assertThat(first.query("info").output()).contains(" Root Rotation In Progress: true\n");
+            assertThat(first.query("swarm", "ca").output()).isEqualTo(before);
             first.killDaemon();
             first.restartDaemon();
             first.awaitDaemon();
 
             worker.restartDaemon();
             Await.until("the root is rotated", LIMIT, () -> {
-                var now = first.ask("swarm", "ca");
+                var now = first.query("swarm", "ca");
                 return now.code() == 0 && !now.output().equals(before);
             });
             awaitReady(first, 3);
@@ -132,9 +132,9 @@ class TrustTest {
                 join(first, late, "worker");
                 awaitReady(first, 4);
             }
-            for (var machine : new Installation[] {first, second, worker}) {
-                kill(machine);
-                machine.awaitDaemon();
+            for (var host : new Installation[] {first, second, worker}) {
+                kill(host);
+                host.awaitDaemon();
             }
             awaitReady(first, 3);
         }
@@ -149,7 +149,7 @@ class TrustTest {
             join(first, worker, "worker");
             awaitReady(first, 3);
             var file = root.resolve("ci.pem").toString();
-            good(first.ask("swarm", "client", "create", "ci", "-o", file));
+            good(first.query("swarm", "client", "create", "ci", "-o", file));
             var compose = first.write(
                     "docker-compose.yml", "services:\n  web:\n    image: demo:1\n    deploy: {replicas: 0}\n");
             for (var manager : new Installation[] {first, second}) {
@@ -175,7 +175,7 @@ class TrustTest {
                     .contains("all 2 managers can reach each other", "no manager lags behind the leader")
                     .contains("clocks differ by less than 5 s");
             assertThat(remote(worker, file, "ls").errors()).startsWith("This node is not a swarm manager.");
-            good(first.ask("swarm", "client", "rm", "ci"));
+            good(first.query("swarm", "client", "rm", "ci"));
             Await.until(
                     "the other manager rejects the certificate",
                     LIMIT,
@@ -183,10 +183,10 @@ class TrustTest {
         }
     }
 
-    private static Installation.Ended remote(Installation machine, String certificate, String... arguments) {
-        var words = new ArrayList<>(List.of("--host", "tcp://" + machine.address(), "--certificate", certificate));
+    private static Installation.Ended remote(Installation host, String certificate, String... arguments) {
+        var words = new ArrayList<>(List.of("--host", "tcp://" + host.address(), "--certificate", certificate));
         words.addAll(List.of(arguments));
-        return machine.ask(words.toArray(String[]::new));
+        return host.query(words.toArray(String[]::new));
     }
 
     private static Installation.Ended good(Installation.Ended ended) {
@@ -200,27 +200,27 @@ class TrustTest {
         return matcher.group();
     }
 
-    private static void kill(Installation machine) throws Exception {
-        machine.killDaemon();
-        machine.restartDaemon();
+    private static void kill(Installation host) throws Exception {
+        host.killDaemon();
+        host.restartDaemon();
     }
 
-    private static void awaitLocked(Installation machine) {
+    private static void awaitLocked(Installation host) {
         Await.until(
                 "the manager is locked",
                 LIMIT,
-                () -> machine.ask("info").output().contains("Swarm: locked\n"));
+                () -> host.query("info").output().contains("Swarm: locked\n"));
     }
 
-    private static Installation.Ended unlock(Installation machine, String key) {
-        return machine.ask((key + "\n").getBytes(StandardCharsets.UTF_8), "swarm", "unlock");
+    private static Installation.Ended unlock(Installation host, String key) {
+        return host.query((key + "\n").getBytes(StandardCharsets.UTF_8), "swarm", "unlock");
     }
 
-    private static void awaitConfig(Installation machine) {
+    private static void awaitConfig(Installation host) {
         Await.until(
                 "the config still exists",
                 LIMIT,
-                () -> machine.ask("config", "ls", "--format", "{{.Name}}")
+                () -> host.query("config", "ls", "--format", "{{.Name}}")
                         .output()
                         .equals("kept\n"));
     }
@@ -233,31 +233,32 @@ class TrustTest {
         }
     }
 
-    private static boolean sealed(Installation machine) {
-        return text(machine.data().resolve("certificates/swarm-node.pem")).contains("SEALED PRIVATE KEY");
+    private static boolean sealed(Installation host) {
+        return text(host.data().resolve("certificates/swarm-node.pem")).contains("SEALED PRIVATE KEY");
     }
 
     /**
      * Whether only the newest key remains; older keys are dropped with the data that they encrypted. {@code before} is
      * the previous key file.
      */
-    private static boolean locksWithOneKeyBut(String before, Installation machine) {
-        var now = text(machine.data().resolve("raft/key"));
+    private static boolean locksWithOneKeyBut(String before, Installation host) {
+        var now = text(host.data().resolve("raft/key"));
         return !now.equals(before) && now.lines().count() == 3;
     }
 
     private static String join(Installation founder, Installation newcomer, String role) {
         var token =
-                good(founder.ask("swarm", "join-token", "-q", role)).output().strip();
+                good(founder.query("swarm", "join-token", "-q", role)).output().strip();
         good(newcomer.join(token, founder.address()));
         return token;
     }
 
-    private static void awaitReady(Installation asked, int nodes) {
+    private static void awaitReady(Installation requested, int nodes) {
         Await.until(
                 nodes + " nodes are ready",
                 LIMIT,
-                () -> asked.ask("node", "ls", "--format", "{{.Status}}")
+                () -> requested
+                                .query("node", "ls", "--format", "{{.Status}}")
                                 .output()
                                 .lines()
                                 .filter("Ready"::equals)

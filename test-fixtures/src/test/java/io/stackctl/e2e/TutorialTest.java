@@ -50,7 +50,7 @@ class TutorialTest {
                     assertThat(ended.output()).as(command).isEqualTo(step.group(2));
                 }
             }
-            assertThat(node.ask("service", "ls", "-q").output()).isEmpty();
+            assertThat(node.query("service", "ls", "-q").output()).isEmpty();
         }
     }
 

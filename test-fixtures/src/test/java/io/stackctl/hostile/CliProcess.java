@@ -13,9 +13,9 @@ import java.util.concurrent.TimeUnit;
 final class CliProcess {
     private static final Duration LIMIT = Duration.ofMinutes(2);
     /** The exit code reported for a timeout, as with the {@code timeout} command. */
-    private static final int NO_ANSWER = 124;
+    private static final int NO_RESPONSE = 124;
 
-    private static final Duration LOOK = Duration.ofMillis(20);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
     private CliProcess() {}
 
@@ -27,12 +27,13 @@ final class CliProcess {
     record Ended(int code, Duration time, long peakKilobytes, String errors) {}
 
     /** Runs the CLI to completion with a heap size such as {@code 400m}. */
-    static Ended run(Path folder, String heap, String... arguments) throws IOException, InterruptedException {
-        return run(folder, List.of("-Xmx" + heap), arguments);
+    static Ended run(Path directory, String heap, String... arguments) throws IOException, InterruptedException {
+        return run(directory, List.of("-Xmx" + heap), arguments);
     }
 
     /** Runs the CLI to completion with the given JVM options. */
-    static Ended run(Path folder, List<String> options, String... arguments) throws IOException, InterruptedException {
+    static Ended run(Path directory, List<String> options, String... arguments)
+            throws IOException, InterruptedException {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(options);
@@ -45,26 +46,26 @@ final class CliProcess {
                 System.getProperty("java.class.path"),
                 "io.stackctl.cli.Stackctl"));
         command.addAll(List.of(arguments));
-        return run(folder, command);
+        return run(directory, command);
     }
 
     /** Runs any program to completion. */
-    static Ended run(Path folder, List<String> command) throws IOException, InterruptedException {
-        Path out = folder.resolve("out");
-        Path errors = folder.resolve("errors");
+    static Ended run(Path directory, List<String> command) throws IOException, InterruptedException {
+        Path out = directory.resolve("out");
+        Path errors = directory.resolve("errors");
         ProcessBuilder builder = new ProcessBuilder(command)
-                .directory(folder.toFile())
+                .directory(directory.toFile())
                 .redirectOutput(out.toFile())
                 .redirectError(errors.toFile());
         builder.environment().remove("JAVA_TOOL_OPTIONS");
         long started = System.nanoTime();
         Process process = builder.start();
         long peak = 0;
-        while (!process.waitFor(LOOK.toMillis(), TimeUnit.MILLISECONDS)) {
+        while (!process.waitFor(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
             peak = Math.max(peak, peak(process.pid()));
             if (System.nanoTime() - started > LIMIT.toNanos()) {
                 process.destroyForcibly().waitFor();
-                return new Ended(NO_ANSWER, LIMIT, peak, "timed out after " + LIMIT);
+                return new Ended(NO_RESPONSE, LIMIT, peak, "timed out after " + LIMIT);
             }
         }
         return new Ended(

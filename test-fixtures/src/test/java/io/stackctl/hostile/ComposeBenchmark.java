@@ -41,34 +41,34 @@ final class ComposeBenchmark {
     }
 
     private void run() throws IOException, InterruptedException {
-        Path folder = Files.createTempDirectory("compose-benchmark");
+        Path directory = Files.createTempDirectory("compose-benchmark");
         try {
-            Files.writeString(folder.resolve("compose.yaml"), SMALL);
-            measure("small file", folder);
+            Files.writeString(directory.resolve("compose.yaml"), SMALL);
+            measure("small file", directory);
             for (HostileFile file : HostileFile.values()) {
-                file.write(folder);
-                measure(file.name().toLowerCase(Locale.ROOT).replace('_', ' '), folder);
+                file.write(directory);
+                measure(file.name().toLowerCase(Locale.ROOT).replace('_', ' '), directory);
             }
         } finally {
-            delete(folder);
+            delete(directory);
         }
     }
 
-    private void measure(String name, Path folder) throws IOException, InterruptedException {
-        measure(name, "stackctl", folder, List.of(launcher.toString(), "config", "-c", "compose.yaml"));
+    private void measure(String name, Path directory) throws IOException, InterruptedException {
+        measure(name, "stackctl", directory, List.of(launcher.toString(), "config", "-c", "compose.yaml"));
         if (peer.isPresent()) {
-            measure(name, "docker", folder, List.of(peer.get().toString(), "stack", "config", "-c", "compose.yaml"));
+            measure(name, "docker", directory, List.of(peer.get().toString(), "stack", "config", "-c", "compose.yaml"));
         }
     }
 
     /** Records the best of several runs, because other processes may load the host. */
-    private void measure(String name, String tool, Path folder, List<String> command)
+    private void measure(String name, String tool, Path directory, List<String> command)
             throws IOException, InterruptedException {
         long time = Long.MAX_VALUE;
         long memory = Long.MAX_VALUE;
         int code = 0;
         for (int run = 0; run < runs; run++) {
-            CliProcess.Ended ended = CliProcess.run(folder, new ArrayList<>(command));
+            CliProcess.Ended ended = CliProcess.run(directory, new ArrayList<>(command));
             time = Math.min(time, ended.time().toMillis());
             memory = Math.min(memory, ended.peakKilobytes() >> 10);
             code = ended.code();
@@ -82,12 +82,12 @@ final class ComposeBenchmark {
                 .put("peakMegabytes", memory);
     }
 
-    private static void delete(Path folder) throws IOException {
-        try (Stream<Path> files = Files.list(folder)) {
+    private static void delete(Path directory) throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
             for (Path file : files.toList()) {
                 Files.delete(file);
             }
         }
-        Files.delete(folder);
+        Files.delete(directory);
     }
 }

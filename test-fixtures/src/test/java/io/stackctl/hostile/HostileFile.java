@@ -25,10 +25,10 @@ enum HostileFile {
     MANY_VARIABLES_IN_ONE_VALUE(true, service("labels: {a: '" + "${A}".repeat(2_000_000) + "'}")),
     NESTED_DEFAULTS(true, service("labels: {a: '" + "${A:-".repeat(1_000_000) + "}".repeat(1_000_000) + "'}")),
     MANY_DROPPED_DOLLARS(true, service("labels: {a: '" + "$.".repeat(2_000_000) + "$A'}")),
-    LONG_LINE_WITH_MISTAKE(false, service("labels: {a: " + "x".repeat(4_000_000) + "}, imagee: b")),
+    LONG_LINE_WITH_ERROR(false, service("labels: {a: " + "x".repeat(4_000_000) + "}, imagee: b")),
     MANY_SERVICES(true, "services:\n" + lines(60_000, HostileFile::soundService)),
-    MANY_MISTAKES(false, "services:\n" + lines(60_000, i -> "  s" + i + ": {image: a, imagee: b}")),
-    MANY_MISTAKES_IN_ONE_LINE(
+    MANY_ERRORS(false, "services:\n" + lines(60_000, i -> "  s" + i + ": {image: a, imagee: b}")),
+    MANY_ERRORS_IN_ONE_LINE(
             false, "services: {" + each(60_000, i -> "s" + i + ": {image: 1, a\uD83D\uDE00: b}, ") + "}\n"),
     MANY_EQUAL_ITEMS(false, service("cap_add: [" + each(200_000, i -> "C" + i / 2 + ",") + "]")),
     MANY_EXTENDING(true, "services:\n  base: {image: a}\n" + lines(60_000, i -> "  s" + i + ": {extends: base}")),
@@ -73,8 +73,8 @@ enum HostileFile {
         return accepted;
     }
 
-    Path write(Path folder) throws IOException {
-        return Files.writeString(folder.resolve("compose.yaml"), text, charset);
+    Path write(Path directory) throws IOException {
+        return Files.writeString(directory.resolve("compose.yaml"), text, charset);
     }
 
     private interface Line {

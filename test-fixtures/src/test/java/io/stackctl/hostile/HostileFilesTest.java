@@ -15,14 +15,14 @@ class HostileFilesTest {
     private static final String HEAP = "350m";
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @ParameterizedTest
     @EnumSource
-    void theToolAnswersInLittleMemory(HostileFile file) throws IOException, InterruptedException {
-        file.write(folder);
+    void theCliRespondsInLittleMemory(HostileFile file) throws IOException, InterruptedException {
+        file.write(directory);
 
-        CliProcess.Ended ended = CliProcess.run(folder, HEAP, "config", "-c", "compose.yaml");
+        CliProcess.Ended ended = CliProcess.run(directory, HEAP, "config", "-c", "compose.yaml");
 
         String errors =
                 ended.errors().substring(0, Math.min(2_000, ended.errors().length()));

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Commands that only read files start quickly because they load no networking classes. */
 class LoadedClassesTest {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @ParameterizedTest
     @ValueSource(
@@ -24,11 +24,11 @@ class LoadedClassesTest {
                 "explain unknown-key"
             })
     void commandsOnFilesLoadNothingOfTheNetwork(String command) throws IOException, InterruptedException {
-        Files.writeString(folder.resolve("compose.yaml"), "services: {web: {image: nginx, ports: ['80:80']}}\n");
-        Path loaded = folder.resolve("loaded");
+        Files.writeString(directory.resolve("compose.yaml"), "services: {web: {image: nginx, ports: ['80:80']}}\n");
+        Path loaded = directory.resolve("loaded");
 
         CliProcess.Ended ended =
-                CliProcess.run(folder, List.of("-Xlog:class+load:file=" + loaded), command.split(" ", -1));
+                CliProcess.run(directory, List.of("-Xlog:class+load:file=" + loaded), command.split(" ", -1));
 
         assertThat(ended.code()).as(ended.errors()).isZero();
         assertThat(Files.readString(loaded))

@@ -22,7 +22,7 @@ final class AuthorizationProbe {
     private AuthorizationProbe() {}
 
     /** Sends an empty message. An authorized caller gets a response or a validation error. */
-    static RpcAuthorizationTest.Answer ask(MethodDescriptor<?, ?> method, ManagedChannel channel) {
+    static RpcAuthorizationTest.Response query(MethodDescriptor<?, ?> method, ManagedChannel channel) {
         var plain = MethodDescriptor.<byte[], byte[]>newBuilder()
                 .setType(method.getType())
                 .setFullMethodName(method.getFullMethodName())
@@ -30,7 +30,7 @@ final class AuthorizationProbe {
                 .setResponseMarshaller(new Plain())
                 .build();
         var call = channel.newCall(plain, CallOptions.DEFAULT);
-        var outcome = new CompletableFuture<RpcAuthorizationTest.Answer>();
+        var outcome = new CompletableFuture<RpcAuthorizationTest.Response>();
         call.start(new Outcome(outcome), new Metadata());
         call.request(1);
         call.sendMessage(new byte[0]);
@@ -38,7 +38,7 @@ final class AuthorizationProbe {
         try {
             return outcome.get(SILENCE.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException waits) {
-            return RpcAuthorizationTest.Answer.LET_IN;
+            return RpcAuthorizationTest.Response.LET_IN;
         } catch (InterruptedException | java.util.concurrent.ExecutionException e) {
             throw new AssertionError(e);
         } finally {
@@ -47,42 +47,42 @@ final class AuthorizationProbe {
     }
 
     private static final class Outcome extends ClientCall.Listener<byte[]> {
-        private final CompletableFuture<RpcAuthorizationTest.Answer> outcome;
+        private final CompletableFuture<RpcAuthorizationTest.Response> outcome;
 
-        Outcome(CompletableFuture<RpcAuthorizationTest.Answer> outcome) {
+        Outcome(CompletableFuture<RpcAuthorizationTest.Response> outcome) {
             this.outcome = outcome;
         }
 
         @Override
         public void onMessage(byte[] message) {
-            outcome.complete(RpcAuthorizationTest.Answer.LET_IN);
+            outcome.complete(RpcAuthorizationTest.Response.LET_IN);
         }
 
         @Override
         public void onClose(Status status, Metadata trailers) {
-            outcome.complete(answer(status));
+            outcome.complete(respond(status));
         }
 
-        private static RpcAuthorizationTest.Answer answer(Status status) {
+        private static RpcAuthorizationTest.Response respond(Status status) {
             var sentence = String.valueOf(status.getDescription());
             if (status.getCode() == Status.Code.UNAVAILABLE && status.getCause() != null) {
-                return RpcAuthorizationTest.Answer.NO_TLS;
+                return RpcAuthorizationTest.Response.NO_TLS;
             }
             if (status.getCode() == Status.Code.UNAUTHENTICATED && sentence.contains("requires a node certificate")) {
-                return RpcAuthorizationTest.Answer.NO_CERTIFICATE;
+                return RpcAuthorizationTest.Response.NO_CERTIFICATE;
             }
             if (status.getCode() == Status.Code.PERMISSION_DENIED && sentence.endsWith("was removed from swarm")) {
-                return RpcAuthorizationTest.Answer.WAS_REMOVED;
+                return RpcAuthorizationTest.Response.WAS_REMOVED;
             }
             if (status.getCode() == Status.Code.PERMISSION_DENIED && sentence.endsWith("is not a node certificate")) {
-                return RpcAuthorizationTest.Answer.NOT_A_NODE;
+                return RpcAuthorizationTest.Response.NOT_A_NODE;
             }
             if (status.getCode() == Status.Code.PERMISSION_DENIED && sentence.contains("stranger was revoked")) {
-                return RpcAuthorizationTest.Answer.WAS_REVOKED;
+                return RpcAuthorizationTest.Response.WAS_REVOKED;
             }
             return status.getCode() == Status.Code.PERMISSION_DENIED && sentence.endsWith("is not a manager")
-                    ? RpcAuthorizationTest.Answer.NOT_A_MANAGER
-                    : RpcAuthorizationTest.Answer.LET_IN;
+                    ? RpcAuthorizationTest.Response.NOT_A_MANAGER
+                    : RpcAuthorizationTest.Response.LET_IN;
         }
     }
 

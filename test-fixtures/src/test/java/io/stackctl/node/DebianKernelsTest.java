@@ -64,10 +64,10 @@ class DebianKernelsTest {
     @ParameterizedTest
     @EnumSource
     @Timeout(value = 1, unit = TimeUnit.HOURS)
-    void theTestsOfRulesAndConnectionsPass(EmulatedMachine machine) {
+    void theTestsOfRulesAndConnectionsPass(EmulatedMachine host) {
         var command = new ArrayList<>(Commands.java(Runner.class));
         TESTS.forEach(test -> command.add("io.stackctl.node." + test));
 
-        assertThat(machine.run(command)).anyMatch(line -> line.matches("passed ([1-9]\\d*) of \\1"));
+        assertThat(host.run(command)).anyMatch(line -> line.matches("passed ([1-9]\\d*) of \\1"));
     }
 }

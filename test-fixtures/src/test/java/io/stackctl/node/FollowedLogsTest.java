@@ -36,7 +36,7 @@ class FollowedLogsTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     private final List<String> warnings = new ArrayList<>();
     private ProcessCluster cluster;
@@ -45,7 +45,7 @@ class FollowedLogsTest {
 
     @BeforeEach
     void start() throws Exception {
-        cluster = new ProcessCluster(folder);
+        cluster = new ProcessCluster(directory);
         client = ClusterClient.over(cluster.channel());
         cluster.engine().addImage("app:1");
         var spec = SpecBuilder.service("web").image("app:1").replicas(1).build();
@@ -81,7 +81,7 @@ class FollowedLogsTest {
     }
 
     @Test
-    void aDaemonThatRestartsIsAskedAgainFromTheLastLine() throws Exception {
+    void aDaemonThatRestartsIsQueriedAgainFromTheLastLine() throws Exception {
         write("one");
         try (var feed = follow(Optional.empty())) {
             assertThat(next(feed)).isEqualTo("one");
@@ -99,7 +99,7 @@ class FollowedLogsTest {
      * Writes more than the buffers between client and manager hold, but less than the manager keeps for a slow reader.
      */
     @Test
-    void theLastLinesOfAMachineThatDiedArePassedOnHoweverSlowlyTheyAreRead() throws Exception {
+    void theLastLinesOfAHostThatDiedArePassedOnHoweverSlowlyTheyAreRead() throws Exception {
         var padding = "x".repeat(8 << 10);
         var last = IntStream.range(0, 100).mapToObj(number -> number + padding).toList();
         write("one");
@@ -121,7 +121,7 @@ class FollowedLogsTest {
     }
 
     @Test
-    void aManagerThatLosesTheLeadSendsItsClientsOnAndTheyGoOnWhereTheyWere() throws Exception {
+    void aManagerThatLosesTheLeadSendsItsClientsOnAndTheyContinueWhereTheyWere() throws Exception {
         write("one");
         write("two");
         try (var feed = follow(Optional.of(1L))) {
@@ -149,7 +149,7 @@ class FollowedLogsTest {
     }
 
     @Test
-    void aManagerThatLeadsNoLongerEndsTheStreamSoThatItsClientAsksAnother() {
+    void aManagerThatLeadsNoLongerEndsTheStreamSoThatItsClientQueriesAnother() {
         write("one");
         var channel = cluster.channel();
         try {

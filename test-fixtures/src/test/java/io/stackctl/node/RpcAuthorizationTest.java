@@ -157,7 +157,7 @@ class RpcAuthorizationTest {
         FOREIGN_CLIENT
     }
 
-    enum Answer {
+    enum Response {
         LET_IN,
         NO_CERTIFICATE,
         NOT_A_MANAGER,
@@ -334,14 +334,14 @@ class RpcAuthorizationTest {
     }
 
     private NodeCredentials join(Node.Role role) throws Exception {
-        var wish = new JoinClient.JoinParameters(
+        var request = new JoinClient.JoinParameters(
                 "join " + channels.size() + System.nanoTime(),
                 JoinToken.of(trust, role),
                 NodeAvailabilityMessage.NODE_AVAILABILITY_ACTIVE,
                 "host",
                 ":7946");
         return new JoinClient(loops, InstantSource.system())
-                .join(wish, List.of(address))
+                .join(request, List.of(address))
                 .credentials();
     }
 
@@ -376,26 +376,26 @@ class RpcAuthorizationTest {
     void eachIdentityIsLetInWhereItBelongsAndNowhereElse(Identity identity) throws Exception {
         for (var service : Service.values()) {
             var expected = expected(service, identity);
-            var answers = service.descriptor().getMethods().stream()
+            var responses = service.descriptor().getMethods().stream()
                     .collect(Collectors.toMap(
                             MethodDescriptor::getFullMethodName,
-                            method -> AuthorizationProbe.ask(method, channel(identity))));
-            assertThat(answers)
+                            method -> AuthorizationProbe.query(method, channel(identity))));
+            assertThat(responses)
                     .as(identity + " at " + service)
-                    .allSatisfy(
-                            (method, answer) -> assertThat(answer).as(method).isEqualTo(expected));
+                    .allSatisfy((method, response) ->
+                            assertThat(response).as(method).isEqualTo(expected));
         }
     }
 
-    private static Answer expected(Service service, Identity identity) {
+    private static Response expected(Service service, Identity identity) {
         return switch (identity) {
-            case FOREIGN, SAME_ROOT_OTHER_CLUSTER, EXPIRED, EXPIRED_CLIENT, FOREIGN_CLIENT -> Answer.NO_TLS;
+            case FOREIGN, SAME_ROOT_OTHER_CLUSTER, EXPIRED, EXPIRED_CLIENT, FOREIGN_CLIENT -> Response.NO_TLS;
             case NONE ->
-                service == Service.JOINING || service == Service.TOKENS ? Answer.LET_IN : Answer.NO_CERTIFICATE;
-            case MANAGER -> Answer.LET_IN;
+                service == Service.JOINING || service == Service.TOKENS ? Response.LET_IN : Response.NO_CERTIFICATE;
+            case MANAGER -> Response.LET_IN;
             case CLIENT, REVOKED_CLIENT ->
                 switch (service) {
-                    case JOINING, TOKENS -> Answer.LET_IN;
+                    case JOINING, TOKENS -> Response.LET_IN;
                     case CONTROL,
                             OPERATIONS,
                             PROBES,
@@ -405,12 +405,12 @@ class RpcAuthorizationTest {
                             EVENTS,
                             TRUST_RULES,
                             WEBHOOKS,
-                            DAEMON -> identity == Identity.CLIENT ? Answer.LET_IN : Answer.WAS_REVOKED;
-                    case RENEWALS, AGENTS, IMAGE_SOURCE, IMAGE_REPLICAS, RAFT -> Answer.NOT_A_NODE;
+                            DAEMON -> identity == Identity.CLIENT ? Response.LET_IN : Response.WAS_REVOKED;
+                    case RENEWALS, AGENTS, IMAGE_SOURCE, IMAGE_REPLICAS, RAFT -> Response.NOT_A_NODE;
                 };
             case WORKER, DEMOTED ->
                 switch (service) {
-                    case JOINING, TOKENS, RENEWALS, AGENTS, IMAGE_SOURCE -> Answer.LET_IN;
+                    case JOINING, TOKENS, RENEWALS, AGENTS, IMAGE_SOURCE -> Response.LET_IN;
                     case CONTROL,
                             OPERATIONS,
                             PROBES,
@@ -422,7 +422,7 @@ class RpcAuthorizationTest {
                             WEBHOOKS,
                             DAEMON,
                             IMAGE_REPLICAS,
-                            RAFT -> Answer.NOT_A_MANAGER;
+                            RAFT -> Response.NOT_A_MANAGER;
                 };
             case REMOVED ->
                 switch (service) {
@@ -438,11 +438,11 @@ class RpcAuthorizationTest {
                             EVENTS,
                             TRUST_RULES,
                             WEBHOOKS,
-                            DAEMON -> Answer.WAS_REMOVED;
-                    case JOINING, TOKENS -> Answer.LET_IN;
+                            DAEMON -> Response.WAS_REMOVED;
+                    case JOINING, TOKENS -> Response.LET_IN;
                     // Decided by the list of removed nodes, because a node that is merely unknown may be newer than
                     // this state.
-                    case IMAGE_REPLICAS, RAFT -> Answer.NOT_A_MANAGER;
+                    case IMAGE_REPLICAS, RAFT -> Response.NOT_A_MANAGER;
                 };
         };
     }

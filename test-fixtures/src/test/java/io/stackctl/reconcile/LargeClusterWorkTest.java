@@ -45,7 +45,7 @@ class LargeClusterWorkTest {
 
         var drained = state.with(new Change.PutNode(node.with(Node.Availability.DRAIN, Instant.EPOCH)));
 
-        assertThat(memo.agenda(drained, OBSERVED).awake()).containsExactly(LargeCluster.serviceId(3));
+        assertThat(memo.workFor(drained, OBSERVED).awake()).containsExactly(LargeCluster.serviceId(3));
     }
 
     @Test
@@ -60,10 +60,10 @@ class LargeClusterWorkTest {
         Optional<Instant> wakeAt = Optional.of(Instant.EPOCH);
 
         while (wakeAt.isPresent() && parts.size() < 20) {
-            var agenda = memo.agenda(touched, OBSERVED);
-            memo.learn(touched, agenda, new Draft(touched, OBSERVED, () -> "id", agenda));
-            parts.add(agenda.awake());
-            wakeAt = agenda.wakeAt();
+            var work = memo.workFor(touched, OBSERVED);
+            memo.learn(touched, work, new Draft(touched, OBSERVED, () -> "id", work));
+            parts.add(work.awake());
+            wakeAt = work.wakeAt();
         }
 
         assertThat(parts).hasSize(5).allMatch(part -> part.size() == 2);
@@ -76,9 +76,9 @@ class LargeClusterWorkTest {
         var rounds = new Rounds(1);
         var timer = Instant.EPOCH.plusSeconds(1);
         var later = new Observed(timer, Instant.EPOCH, Immutable.emptyMap());
-        var _ = rounds.next(new Agenda(services(1, 2), false, Optional.of(timer)), state, OBSERVED);
+        var _ = rounds.next(new TickWork(services(1, 2), false, Optional.of(timer)), state, OBSERVED);
 
-        var last = rounds.next(new Agenda(services(0, 1, 2), false, Optional.empty()), state, later);
+        var last = rounds.next(new TickWork(services(0, 1, 2), false, Optional.empty()), state, later);
 
         assertThat(last.awake()).isEqualTo(services(2));
         assertThat(last.wakeAt()).contains(timer);
@@ -90,7 +90,7 @@ class LargeClusterWorkTest {
         var withGlobal = state.with(new Change.PutSpec(
                 key, SpecBuilder.service("agent").mode(new Mode.Global()).build()));
         var rounds = new Rounds(1);
-        var whole = new Agenda(services(0, 1, 2), false, Optional.empty());
+        var whole = new TickWork(services(0, 1, 2), false, Optional.empty());
 
         assertThat(rounds.next(whole, withGlobal, OBSERVED).awake()).isEqualTo(services(0, 2));
         assertThat(rounds.next(whole, withGlobal, OBSERVED).awake()).isEqualTo(services(1, 2));
@@ -105,7 +105,7 @@ class LargeClusterWorkTest {
         var memo = new Memo(6);
         Reconciler.tick(damaged, skipping, () -> "id", memo);
 
-        assertThat(memo.agenda(damaged, skipping).awake()).isEmpty();
+        assertThat(memo.workFor(damaged, skipping).awake()).isEmpty();
     }
 
     private static List<ServiceId> services(int... indexes) {

@@ -16,19 +16,19 @@ public final class StageTrace {
 
     /** Runs a full tick, without a memo. */
     public static Tick tick(ClusterState state, Observed observed, Ids ids, Listener listener) {
-        var agenda = Agenda.everything(state);
-        return Reconciler.result(agenda, run(new Draft(state, observed, ids, agenda), listener));
+        var work = TickWork.everything(state);
+        return Reconciler.result(work, run(new Draft(state, observed, ids, work), listener));
     }
 
     /** Runs a tick that skips what the memo knows to be up to date, as the daemon does. */
     public static Tick tick(ClusterState state, Observed observed, Ids ids, Memo memo, Listener listener) {
-        var agenda = memo.agenda(state, observed);
-        if (agenda.isEmpty()) {
-            return new Tick(List.of(), agenda.wakeAt());
+        var work = memo.workFor(state, observed);
+        if (work.isEmpty()) {
+            return new Tick(List.of(), work.wakeAt());
         }
-        var draft = run(new Draft(state, observed, ids, agenda), listener);
-        memo.learn(state, agenda, draft);
-        return Reconciler.result(agenda, draft);
+        var draft = run(new Draft(state, observed, ids, work), listener);
+        memo.learn(state, work, draft);
+        return Reconciler.result(work, draft);
     }
 
     private static Draft run(Draft draft, Listener listener) {

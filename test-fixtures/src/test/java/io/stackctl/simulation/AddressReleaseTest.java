@@ -44,7 +44,7 @@ class AddressReleaseTest {
                 settings.contentKey())));
         for (int round = 0; round < ROUNDS; round++) {
             if (round > 0) {
-                requests.createStackAnew();
+                requests.createStackAgain();
             }
             requests.createNetwork("back", Optional.empty());
             requests.deploy(SpecBuilder.service("web")

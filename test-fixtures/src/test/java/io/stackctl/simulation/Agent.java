@@ -135,7 +135,7 @@ final class Agent {
     }
 
     private void prepare(TaskKey key, Container container) {
-        if (!daemon || !engine.answers || container.phase != Phase.ACCEPTED || container.stopping) {
+        if (!daemon || !engine.responses || container.phase != Phase.ACCEPTED || container.stopping) {
             return;
         }
         var obstacle = spec(key).flatMap(spec -> volumes.obstacle(spec, container.slot, node));
@@ -160,7 +160,7 @@ final class Agent {
     }
 
     private void start(TaskKey key, Container container) {
-        if (container.phase != Phase.READY || container.starting || !engine.answers || !lease.allows(container)) {
+        if (container.phase != Phase.READY || container.starting || !engine.responses || !lease.allows(container)) {
             return;
         }
         if (container.lease.isPresent() && viewSession != session) {
@@ -241,7 +241,7 @@ final class Agent {
         }
         container.survivedKill = true;
         var obstacle = TaskAbandonment.obstacle(spec.get(), container.slot, Set.of());
-        boolean overdue = !world.now.isBefore(began.plus(AgentLimits.STOP_PATIENCE));
+        boolean overdue = !world.now.isBefore(began.plus(AgentLimits.KILL_TIMEOUT));
         if (overdue && obstacle.isEmpty()) {
             world.coverage.hit(Fault.UNKILLABLE_TASK_ABANDONED);
             engine.survivors.add(spec.get());
@@ -317,12 +317,12 @@ final class Agent {
         for (var entry : new ArrayList<>(containers.entrySet())) {
             var key = entry.getKey();
             var phase = entry.getValue().phase;
-            boolean news = world.state
+            boolean update = world.state
                     .tasks()
                     .get(key)
                     .filter(task -> task.alive() && task.phase().compareTo(phase) < 0)
                     .isPresent();
-            if (news) {
+            if (update) {
                 report(key, phase);
                 resendLater();
             }
@@ -390,7 +390,7 @@ final class Agent {
     }
 
     private String image(TaskKey key) {
-        return spec(key).map(Images::behaviour).orElse("good");
+        return spec(key).map(Images::behavior).orElse("good");
     }
 
     private Optional<ServiceSpec> spec(TaskKey key) {

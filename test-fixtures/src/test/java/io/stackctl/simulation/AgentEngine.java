@@ -16,7 +16,7 @@ final class AgentEngine {
 
     private final World world;
     private final Agent agent;
-    boolean answers = true;
+    boolean responses = true;
     /** Until then, pulls make no progress. */
     Instant pullsStallUntil = Instant.EPOCH;
     /** Until then, containers survive SIGKILL. */
@@ -32,7 +32,7 @@ final class AgentEngine {
     }
 
     void falls(boolean alone) {
-        answers = false;
+        responses = false;
         silentSince = world.now;
         if (!alone) {
             agent.containers.values().forEach(container -> container.gone = container.live());
@@ -42,10 +42,10 @@ final class AgentEngine {
 
     /** The engine responds again: the agent learns the state of its containers and resumes its assignments. */
     void returns() {
-        if (answers) {
+        if (responses) {
             return;
         }
-        answers = true;
+        responses = true;
         agent.containers.forEach((key, container) -> {
             if (container.gone && !container.ended()) {
                 agent.become(key, container, container.stopping ? Phase.SHUTDOWN : Phase.FAILED);
@@ -68,28 +68,28 @@ final class AgentEngine {
 
     /** Returns whether a process that exits now does so unobserved. */
     boolean hides(Container container) {
-        if (!answers) {
+        if (!responses) {
             container.gone = true;
             judgeSoon();
         }
-        return !answers;
+        return !responses;
     }
 
     /** Returns whether the container cannot be stopped now. */
     boolean keeps(Container container) {
-        return !answers && container.live();
+        return !responses && container.live();
     }
 
     /** Schedules the check that orphans tasks without a process after a long engine outage. */
     void judgeSoon() {
-        if (!answers) {
+        if (!responses) {
             var due = silentSince.plus(GRACE);
             world.at(due.isAfter(world.now) ? due : world.now.plusMillis(100), this::judge);
         }
     }
 
     private void judge() {
-        if (answers || !agent.daemon || world.now.isBefore(silentSince.plus(GRACE))) {
+        if (responses || !agent.daemon || world.now.isBefore(silentSince.plus(GRACE))) {
             return;
         }
         agent.containers.forEach((key, container) -> {

@@ -30,7 +30,7 @@ final class AgentLease {
     /** Called when faults begin. From then on, only heartbeats renew the lease. */
     void begin() {
         renewed = world.now;
-        world.leader.hears(agent.node());
+        world.leader.recordContact(agent.node());
         agent.containers.values().forEach(this::watch);
         beat();
     }
@@ -56,7 +56,7 @@ final class AgentLease {
         var sent = world.now;
         int session = agent.session;
         agent.send(() -> {
-            world.leader.hears(agent.node());
+            world.leader.recordContact(agent.node());
             world.after(world.between(50, 300), () -> acknowledged(sent, session));
         });
     }

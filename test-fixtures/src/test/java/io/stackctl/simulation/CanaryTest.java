@@ -41,7 +41,7 @@ class CanaryTest {
     }
 
     @Test
-    void itStopsAfterSoManyTasksAndGoesOnWhenItIsPromoted() {
+    void itStopsAfterSoManyTasksAndContinuesWhenItIsPromoted() {
         canary("good:2", 1);
         assertThat(with("good:2")).hasSize(1);
         assertThat(first).containsAll(with("good:1"));
@@ -74,7 +74,7 @@ class CanaryTest {
     }
 
     @Test
-    void theWayBackReplacesTheNewTasksAlone() {
+    void theRollbackReplacesTheNewTasksAlone() {
         canary("good:2", 1);
         var kept = with("good:1");
         requests.goBack(web());
@@ -84,7 +84,7 @@ class CanaryTest {
     }
 
     @Test
-    void oneThatFailsEndsTheDeployAsItsPolicySays() {
+    void oneThatFailsEndsTheDeployAsItsPolicySpecifies() {
         canary("broken:2", 1);
         assertThat(with("good:1")).hasSize(4);
         assertThat(web().progress()).isInstanceOf(Progress.RolledBack.class);
@@ -101,7 +101,7 @@ class CanaryTest {
         run();
         int replaced = with("good:2").size();
         assertThat(replaced).isBetween(1, 3);
-        assertThat(verdict()).isInstanceOf(Verdict.UnderWay.class);
+        assertThat(verdict()).isInstanceOf(Verdict.InProgress.class);
 
         requests.operate(web(), Operation.RESUME);
         run();

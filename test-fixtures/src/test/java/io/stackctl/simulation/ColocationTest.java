@@ -194,7 +194,7 @@ class ColocationTest {
     private Optional<String> warning(String service) {
         var state = steps.world.state;
         return new VolumeScheduler(state)
-                .whyGroupApart(
+                .whyGroupCannotShareNode(
                         state, state.spec(steps.world.service("a_" + service).orElseThrow()));
     }
 

@@ -51,12 +51,12 @@ final class DependenciesFirst implements Invariant {
         var name = Requests.STACK_NAME + "_" + shortName;
         boolean met = isUp(world.state, service, name, condition).orElse(true)
                 || isUp(before, service, name, condition).orElse(false)
-                || leadsTo(world.state, name, service.name(), new HashSet<>());
+                || dependsOn(world.state, name, service.name(), new HashSet<>());
         Violation.unless(met, "%s starts before %s is %s", service.name(), name, condition);
     }
 
     /** Dependencies that form a cycle are not waited for. */
-    private static boolean leadsTo(ClusterState state, String from, String to, Set<String> seen) {
+    private static boolean dependsOn(ClusterState state, String from, String to, Set<String> seen) {
         if (from.equals(to) || !seen.add(from)) {
             return from.equals(to);
         }
@@ -64,7 +64,7 @@ final class DependenciesFirst implements Invariant {
             var next = state.spec(service).dependencies();
             if (service.name().equals(from) && next.isPresent()) {
                 for (var shortName : next.get().on().keySet()) {
-                    if (leadsTo(state, Requests.STACK_NAME + "_" + shortName, to, seen)) {
+                    if (dependsOn(state, Requests.STACK_NAME + "_" + shortName, to, seen)) {
                         return true;
                     }
                 }

@@ -27,14 +27,14 @@ final class DesiredStateConsistent implements Invariant {
     private static final int EVERY = 8;
 
     private Optional<Pictures> followed = Optional.empty();
-    private final SortedMap<NodeId, NodePicture> told = new TreeMap<>();
+    private final SortedMap<NodeId, NodePicture> reported = new TreeMap<>();
     private final SortedMap<NodeId, NodePicture> toldOlder = new TreeMap<>();
     private int transactions;
 
     @Override
     public void committed(World world, List<Change> changes) {
         var before = followed;
-        followed = Optional.of(followed.map(pictures -> pictures.next(world.state, changes))
+        followed = Optional.of(followed.map(nodeStates -> nodeStates.next(world.state, changes))
                 .orElseGet(() -> Pictures.of(world.state)));
         checkLastChanges(world, before, followed.orElseThrow());
         if (++transactions % EVERY == 0) {
@@ -62,65 +62,65 @@ final class DesiredStateConsistent implements Invariant {
     }
 
     private void compare(World world) {
-        var anew = Pictures.of(world.state);
+        var again = Pictures.of(world.state);
         for (var node : world.state.nodes()) {
-            var is = followed.orElse(anew).picture(node.id());
-            var should = anew.picture(node.id());
+            var is = followed.orElse(again).picture(node.id());
+            var should = again.picture(node.id());
             Violation.unless(
                     is.equals(should),
                     "the desired state of node %s is %s, but a rebuild gives %s",
                     node.id(),
                     is,
                     should);
-            tell(node.id(), should);
+            send(node.id(), should);
         }
     }
 
     /** An agent that supports only format 1 gets the same DNS names and the same backends for each published port. */
-    private void tellOlder(NodeId node, Optional<NodePicture> before, NodePicture picture) throws DecodeException {
-        var message = before.map(old -> DesiredNodeStateCodec.toMessage(PictureDelta.between(old, picture)))
-                .orElseGet(() -> DesiredNodeStateCodec.toMessage(picture))
-                .setRevision(picture.revision().value())
+    private void sendOlder(NodeId node, Optional<NodePicture> before, NodePicture nodeState) throws DecodeException {
+        var message = before.map(old -> DesiredNodeStateCodec.toMessage(PictureDelta.between(old, nodeState)))
+                .orElseGet(() -> DesiredNodeStateCodec.toMessage(nodeState))
+                .setRevision(nodeState.revision().value())
                 .build();
-        var heard = DesiredNodeStateCodec.fromMessage(
+        var received = DesiredNodeStateCodec.fromMessage(
                 FieldFormats.without(message, 1), node, Optional.ofNullable(toldOlder.get(node)));
         Violation.unless(
-                serviceNames(heard).equals(serviceNames(picture))
-                        && behindPorts(heard).equals(behindPorts(picture)),
+                serviceNames(received).equals(serviceNames(nodeState))
+                        && behindPorts(received).equals(behindPorts(nodeState)),
                 "older node %s was sent %s, but decoded %s",
                 node,
-                picture,
-                heard);
-        toldOlder.put(node, heard);
+                nodeState,
+                received);
+        toldOlder.put(node, received);
     }
 
     /** Returns the zones without their hosts, which were added in format 6. */
-    private static SortedMap<NetworkId, DnsZone> serviceNames(NodePicture picture) {
-        var zones = new TreeMap<>(picture.zones());
+    private static SortedMap<NetworkId, DnsZone> serviceNames(NodePicture nodeState) {
+        var zones = new TreeMap<>(nodeState.zones());
         zones.replaceAll((_, zone) -> new DnsZone(zone.names()));
         return zones;
     }
 
-    private static List<List<TaskKey>> behindPorts(NodePicture picture) {
-        return picture.frontends().stream()
+    private static List<List<TaskKey>> behindPorts(NodePicture nodeState) {
+        return nodeState.frontends().stream()
                 .map(frontend ->
                         frontend.backends().stream().map(Frontend.Backend::task).toList())
                 .toList();
     }
 
     /** Sends the state as an agent receives it: in full at first, then as deltas. */
-    private void tell(NodeId node, NodePicture picture) {
-        var before = Optional.ofNullable(told.get(node));
+    private void send(NodeId node, NodePicture nodeState) {
+        var before = Optional.ofNullable(reported.get(node));
         var message = before.map(old -> DesiredNodeStateCodec.toMessage(
-                        PictureDelta.inDetail(old, picture), old.transit(), Comparisons.ANEW))
-                .orElseGet(() -> DesiredNodeStateCodec.toMessage(picture))
-                .setRevision(picture.revision().value())
+                        PictureDelta.inDetail(old, nodeState), old.transit(), Comparisons.ANEW))
+                .orElseGet(() -> DesiredNodeStateCodec.toMessage(nodeState))
+                .setRevision(nodeState.revision().value())
                 .build();
         try {
-            var heard = DesiredNodeStateCodec.fromMessage(message, node, before);
-            Violation.unless(heard.equals(picture), "%s was sent %s, but decoded %s", node, picture, heard);
-            told.put(node, heard);
-            tellOlder(node, before, picture);
+            var received = DesiredNodeStateCodec.fromMessage(message, node, before);
+            Violation.unless(received.equals(nodeState), "%s was sent %s, but decoded %s", node, nodeState, received);
+            reported.put(node, received);
+            sendOlder(node, before, nodeState);
         } catch (DecodeException e) {
             throw new Violation(node + " cannot decode its desired state: " + e);
         }

@@ -35,17 +35,19 @@ final class DockerCalls {
         var stack = file.stack();
         var sent = new ArrayList<String>();
         if (prune) {
-            labelled(stack).stream()
+            labeled(stack).stream()
                     .filter(service -> !file.byFullName().containsKey(service.name()))
                     .forEach(this::remove);
         }
-        if (Lookup.network(world.leader.asked(), file.network().name()).isEmpty()
+        if (Lookup.network(world.leader.withPendingRequests(), file.network().name())
+                        .isEmpty()
                 && !part(new NetworkRequests.Create(handlers.id(), file.network()), stack)) {
             return sent;
         }
         var content = Bytes.of(new byte[] {1});
         if (file.hasSecret()
-                && Lookup.secret(world.leader.asked(), file.secret()).isEmpty()
+                && Lookup.secret(world.leader.withPendingRequests(), file.secret())
+                        .isEmpty()
                 && !part(
                         new ContentRequests.Create(
                                 handlers.id(),
@@ -59,7 +61,7 @@ final class DockerCalls {
         }
         for (var withExtensions : file.spec().services()) {
             var spec = withExtensions.withPreDeploy(List.of());
-            var request = Lookup.named(world.leader.asked(), spec.name())
+            var request = Lookup.named(world.leader.withPendingRequests(), spec.name())
                     .<Request<ServiceRequests.Done>>map(live -> handlers.update(live, spec, true))
                     .orElseGet(() -> handlers.create(spec, true));
             if (!part(request, stack)) {
@@ -71,11 +73,11 @@ final class DockerCalls {
     }
 
     private boolean part(Request<?> request, String stack) {
-        return handlers.ask(new PartOfStack<>(request, stack, false)).isPresent();
+        return handlers.query(new PartOfStack<>(request, stack, false)).isPresent();
     }
 
     boolean remove(Service service) {
-        var state = world.leader.asked();
+        var state = world.leader.withPendingRequests();
         var request =
                 new ServiceRequests.Remove(handlers.id(), List.of(service.id().value()));
         return handlers.remove(service.stack()
@@ -88,9 +90,13 @@ final class DockerCalls {
 
     /** Every call must succeed. The API reports success for an object that is already being removed with its stack. */
     void removeStack(String stack) {
-        for (var service : labelled(stack)) {
+        for (var service : labeled(stack)) {
             Violation.unless(
-                    Lookup.service(world.leader.asked(), service.id().value()).isEmpty() || remove(service),
+                    Lookup.service(
+                                            world.leader.withPendingRequests(),
+                                            service.id().value())
+                                    .isEmpty()
+                            || remove(service),
                     "docker stack rm fails: %s",
                     handlers.refusal());
         }
@@ -116,7 +122,7 @@ final class DockerCalls {
                     "docker stack rm fails: %s",
                     handlers.refusal());
         }
-        Lookup.network(world.leader.asked(), stack + "_default").ifPresent(network -> {
+        Lookup.network(world.leader.withPendingRequests(), stack + "_default").ifPresent(network -> {
             var request = new NetworkRequests.Remove(
                     handlers.id(), List.of(network.id().value()), true);
             Violation.unless(handlers.remove(request), "docker stack rm fails: %s", handlers.refusal());
@@ -125,14 +131,14 @@ final class DockerCalls {
 
     private boolean hasServices(String stack) {
         return world.leader
-                .asked()
+                .withPendingRequests()
                 .services()
                 .values()
                 .anyMatch(service -> ScopedClient.isOfAdminStack(service.name(), stack));
     }
 
     private List<StoredSecret> ownSecrets(String stack) {
-        var state = world.leader.asked();
+        var state = world.leader.withPendingRequests();
         var owner = StackPhase.find(state, stack, false).map(Stack::id);
         return state.secrets()
                 .values()
@@ -141,7 +147,7 @@ final class DockerCalls {
     }
 
     private List<StoredConfig> ownConfigs(String stack) {
-        var state = world.leader.asked();
+        var state = world.leader.withPendingRequests();
         var owner = StackPhase.find(state, stack, false).map(Stack::id);
         return state.configs()
                 .values()
@@ -149,8 +155,8 @@ final class DockerCalls {
                 .toList();
     }
 
-    private List<Service> labelled(String stack) {
-        var state = world.leader.asked();
+    private List<Service> labeled(String stack) {
+        var state = world.leader.withPendingRequests();
         return state.services()
                 .values()
                 .filter(service -> !service.removing()

@@ -81,7 +81,7 @@ class EncryptedNetworkTest {
     }
 
     @Test
-    void aServiceOfEachNodeLeavesOutTheOneAndSaysWhy() {
+    void aServiceOfEachNodeLeavesOutTheOneAndReportsWhy() {
         withThirdNode();
 
         deploy("secret", new Mode.Global());
@@ -93,7 +93,7 @@ class EncryptedNetworkTest {
     }
 
     @Test
-    void oneMachineAloneNeedsNone() {
+    void oneHostAloneNeedsNone() {
         withThirdNode();
         deploy("secret", new Mode.Replicated(REPLICAS));
 

@@ -23,7 +23,7 @@ class FailureActionTest {
     private final Requests requests = cluster.requests();
 
     @Test
-    void rollbackTakesTheStackBackAlsoWhereTheServiceSaysPause() {
+    void rollbackTakesTheStackBackAlsoWhereTheServiceSpecifiesPause() {
         deployed(spec(Rollout.OnFailure.PAUSE, "good:1"), Optional.empty());
         deployed(spec(Rollout.OnFailure.PAUSE, "broken:2"), Optional.of(OnFailure.ROLLBACK));
         assertThat(image()).isEqualTo("good:1");
@@ -33,7 +33,7 @@ class FailureActionTest {
     }
 
     @Test
-    void pauseLeavesTheServiceWhereItIsAlsoWhereItSaysRollback() {
+    void pauseLeavesTheServiceWhereItIsAlsoWhereItSpecifiesRollback() {
         deployed(spec(Rollout.OnFailure.ROLLBACK, "good:1"), Optional.empty());
         deployed(spec(Rollout.OnFailure.ROLLBACK, "broken:2"), Optional.of(OnFailure.PAUSE));
         assertThat(image()).isEqualTo("broken:2");
@@ -46,7 +46,7 @@ class FailureActionTest {
     }
 
     @Test
-    void keepGoesOnThroughAllSlots() {
+    void keepContinuesThroughAllSlots() {
         deployed(spec(Rollout.OnFailure.ROLLBACK, "good:1"), Optional.empty());
         deployed(spec(Rollout.OnFailure.ROLLBACK, "broken:2"), Optional.of(OnFailure.KEEP));
         assertThat(image()).isEqualTo("broken:2");

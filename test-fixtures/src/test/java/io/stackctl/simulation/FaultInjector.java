@@ -111,7 +111,7 @@ final class FaultInjector {
     private List<Node> nodes() {
         var nodes = new ArrayList<Node>();
         // Includes pending requests, because nodes are written whole and would otherwise overwrite them.
-        world.leader.asked().nodes().forEach(node -> nodes.add(node));
+        world.leader.withPendingRequests().nodes().forEach(node -> nodes.add(node));
         return nodes;
     }
 
@@ -165,7 +165,7 @@ final class FaultInjector {
     private void loseEngine() {
         var node = anyNode();
         var agent = world.agents.get(node.id());
-        if (agent == null || !agent.engine.answers) {
+        if (agent == null || !agent.engine.responses) {
             return;
         }
         world.coverage.hit(Fault.ENGINE_LOST);
@@ -174,7 +174,7 @@ final class FaultInjector {
         agent.engine.falls(!leased && world.chance(0.5));
         describe(node.id(), Optional.empty());
         world.after(world.between(1_000, 80_000), () -> {
-            if (!agent.engine.answers) {
+            if (!agent.engine.responses) {
                 agent.engine.returns();
                 describe(node.id(), engine);
             }
@@ -183,7 +183,7 @@ final class FaultInjector {
 
     private void describe(NodeId id, Optional<Node.Engine> engine) {
         world.leader
-                .asked()
+                .withPendingRequests()
                 .nodes()
                 .get(id)
                 .ifPresent(node ->
@@ -221,7 +221,7 @@ final class FaultInjector {
 
     private void state(NodeId id, Node.State state) {
         world.leader
-                .asked()
+                .withPendingRequests()
                 .nodes()
                 .get(id)
                 .ifPresent(node -> world.leader.request(new Change.PutNode(

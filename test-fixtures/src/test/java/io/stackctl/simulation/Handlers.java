@@ -23,7 +23,7 @@ import io.stackctl.wire.proto.DurationMessage;
 import io.stackctl.wire.proto.NamedContentMessage;
 import io.stackctl.wire.proto.PairMessage;
 import io.stackctl.wire.proto.ResolveImageMessage;
-import io.stackctl.wire.proto.ServiceConductMessage;
+import io.stackctl.wire.proto.ServiceOptionsMessage;
 import io.stackctl.wire.proto.UpdateServiceRequest;
 import java.time.Duration;
 import java.util.List;
@@ -60,8 +60,8 @@ final class Handlers {
      *
      * @return the reply; empty when the request was refused
      */
-    <T> Optional<T> ask(Request<T> request) {
-        switch (request.plan(world.leader.asked(), new Request.Context(world.now, world.leader::newId))) {
+    <T> Optional<T> query(Request<T> request) {
+        switch (request.plan(world.leader.withPendingRequests(), new Request.Context(world.now, world.leader::newId))) {
             case Request.Planned.Refused<T>(var why) -> {
                 refusal = why.sentence();
                 return Optional.empty();
@@ -75,11 +75,12 @@ final class Handlers {
 
     /** Whether the one object of the request was removed. A refusal must leave the state as it was. */
     boolean remove(Request<List<ContentRequests.Removal>> request) {
-        var before = world.leader.asked();
-        var error = ask(request).map(removals -> removals.getFirst().error()).orElse(Optional.of(refusal));
+        var before = world.leader.withPendingRequests();
+        var error = query(request).map(removals -> removals.getFirst().error()).orElse(Optional.of(refusal));
         error.ifPresent(why -> {
             refusal = why;
-            Violation.unless(before.equals(world.leader.asked()), "a refused removal changed the state: %s", why);
+            Violation.unless(
+                    before.equals(world.leader.withPendingRequests()), "a refused removal changed the state: %s", why);
         });
         return error.isEmpty();
     }
@@ -105,14 +106,14 @@ final class Handlers {
         file.uploads()
                 .forEach((name, archive) -> message.addConfigContents(
                         NamedContentMessage.newBuilder().setName(name).setContent(ByteString.copyFrom(archive))));
-        var state = world.leader.asked();
+        var state = world.leader.withPendingRequests();
         if (deploy.reviewed()
                 && RequestReader.read(message.build(), state).preview(state) instanceof Planned.Accepted(var plan)) {
-            var deployed = ask(RequestReader.read(message.setPlanId(plan.id()).build(), state));
+            var deployed = query(RequestReader.read(message.setPlanId(plan.id()).build(), state));
             Violation.unless(deployed.isPresent(), "the plan that diff showed is refused: %s", refusal);
             return deployed;
         }
-        return ask(findings(file.spec().services()).with(RequestReader.read(message.build(), state)));
+        return query(findings(file.spec().services()).with(RequestReader.read(message.build(), state)));
     }
 
     /** The nodes report only the volumes that a test has created outside the cluster. */
@@ -131,31 +132,31 @@ final class Handlers {
         var message = CreateServiceRequest.newBuilder()
                 .setRequestId(id().value())
                 .setSpec(SpecCodec.toMessage(spec))
-                .setConduct(conduct(withCredentials));
-        return RequestReader.read(message.build(), world.leader.asked());
+                .setOptions(options(withCredentials));
+        return RequestReader.read(message.build(), world.leader.withPendingRequests());
     }
 
     /** {@code start}: also starts a stopped service, as {@code service scale} does. */
     ServiceRequests.Update update(Service live, ServiceSpec spec, boolean start) {
-        return update(live, spec, conduct(true).setStart(start));
+        return update(live, spec, options(true).setStart(start));
     }
 
     /** As {@code docker service update} and {@code docker service scale} do. */
     ServiceRequests.Update dockerUpdate(Service live, ServiceSpec spec) {
-        return update(live, spec, conduct(true).setStart(true).setRecordUnchanged(true));
+        return update(live, spec, options(true).setStart(true).setRecordUnchanged(true));
     }
 
-    private ServiceRequests.Update update(Service live, ServiceSpec spec, ServiceConductMessage.Builder conduct) {
+    private ServiceRequests.Update update(Service live, ServiceSpec spec, ServiceOptionsMessage.Builder options) {
         var message = UpdateServiceRequest.newBuilder()
                 .setRequestId(id().value())
                 .setServiceId(live.id().value())
                 .setVersion(live.version().value())
                 .setSpec(SpecCodec.toMessage(spec))
-                .setConduct(conduct);
-        return RequestReader.read(message.build(), world.leader.asked());
+                .setOptions(options);
+        return RequestReader.read(message.build(), world.leader.withPendingRequests());
     }
 
-    private static ServiceConductMessage.Builder conduct(boolean withCredentials) {
-        return ServiceConductMessage.newBuilder().addAllRegistryAuth(withCredentials ? REGISTRY_AUTH : List.of());
+    private static ServiceOptionsMessage.Builder options(boolean withCredentials) {
+        return ServiceOptionsMessage.newBuilder().addAllRegistryAuth(withCredentials ? REGISTRY_AUTH : List.of());
     }
 }

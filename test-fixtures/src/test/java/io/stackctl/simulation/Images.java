@@ -10,7 +10,7 @@ final class Images {
     private Images() {}
 
     /** The name that decides how containers of the spec behave. */
-    static String behaviour(ServiceSpec spec) {
+    static String behavior(ServiceSpec spec) {
         var arguments = spec.container().command().arguments();
         return arguments.size() == 2 && arguments.getFirst().equals(COMMAND)
                 ? arguments.getLast()

@@ -48,7 +48,7 @@ final class Leader {
     private final List<Report> reports = new ArrayList<>();
     private final List<Change> requests = new ArrayList<>();
     private final SortedMap<NodeId, Revision> applied = new TreeMap<>();
-    private final SortedMap<NodeId, Instant> heard = new TreeMap<>();
+    private final SortedMap<NodeId, Instant> received = new TreeMap<>();
     private Instant since = Instant.EPOCH;
     private Duration wallOffset = Duration.ZERO;
     private Memo memo;
@@ -56,7 +56,7 @@ final class Leader {
     private int lastId;
     private Instant wakeAt = Instant.MAX;
     /** Whether input has arrived or the leader has changed since the last turn. */
-    private boolean news = true;
+    private boolean update = true;
     /** Whether the next turn's proposal is lost instead of committed. */
     private boolean losesNext;
 
@@ -79,20 +79,20 @@ final class Leader {
 
     void report(NodeId node, TaskKey task, Phase phase, String message, Optional<String> error) {
         reports.add(new Report(node, task, phase, message, error));
-        hears(node);
-        news = true;
+        recordContact(node);
+        update = true;
     }
 
     void applied(NodeId node, Revision revision) {
         var before = appliedBy(node);
         applied.put(node, revision.compareTo(before) > 0 ? revision : before);
-        hears(node);
-        news = true;
+        recordContact(node);
+        update = true;
     }
 
     /** Records contact with the node. */
-    void hears(NodeId node) {
-        heard.put(node, world.now);
+    void recordContact(NodeId node) {
+        received.put(node, world.now);
     }
 
     Revision appliedBy(NodeId node) {
@@ -107,11 +107,11 @@ final class Leader {
 
     void request(Change... changes) {
         requests.addAll(List.of(changes));
-        news = true;
+        update = true;
     }
 
     /** Returns the state with the pending requests applied. */
-    ClusterState asked() {
+    ClusterState withPendingRequests() {
         return world.state.with(requests);
     }
 
@@ -128,7 +128,7 @@ final class Leader {
     void setWallOffset(Duration offset) {
         world.coverage.count(offset.compareTo(wallOffset) < 0 ? "clock set back" : "clock set forward");
         wallOffset = offset;
-        news = true;
+        update = true;
     }
 
     Instant wall() {
@@ -146,20 +146,20 @@ final class Leader {
         }
         losesNext = world.chance(0.5);
         applied.clear();
-        heard.clear();
+        received.clear();
         since = world.now;
         lag.ifPresent(_ -> watchLag());
         memo = new Memo(tasksPerTick);
-        news = true;
+        update = true;
         world.agents.values().forEach(agent -> world.after(world.between(100, 2_000), agent::announce));
     }
 
     /** Runs the control loop if there is new input or a timer is due, and returns whether it ran. */
     boolean turn() {
-        if (!news && world.now.isBefore(wakeAt)) {
+        if (!update && world.now.isBefore(wakeAt)) {
             return false;
         }
-        news = false;
+        update = false;
         wakeAt = Instant.MAX;
         var waiting = new ArrayList<Change>(requests);
         requests.clear();
@@ -170,9 +170,9 @@ final class Leader {
             losesNext = false;
         }
         for (var report : reports) {
-            var heard = heard(draft, report);
-            if (heard.isPresent()) {
-                waiting.add(new Change.PutTask(heard.get()));
+            var received = received(draft, report);
+            if (received.isPresent()) {
+                waiting.add(new Change.PutTask(received.get()));
                 draft = draft.with(waiting.getLast());
                 compare("Agent", world.state, draft);
             }
@@ -209,7 +209,7 @@ final class Leader {
         return tasksPerTick < Limits.TASKS_PER_TICK;
     }
 
-    private Optional<Task> heard(ClusterState draft, Report report) {
+    private Optional<Task> received(ClusterState draft, Report report) {
         var status = new Status(
                 report.phase(),
                 world.now,
@@ -247,9 +247,10 @@ final class Leader {
     }
 
     private Observed observed(ClusterState state) {
-        var sights = new TreeMap<NodeId, NodeSight>();
-        heard.forEach((node, when) -> sights.put(node, new NodeSight(!World.down(state, node), appliedBy(node), when)));
-        return new Observed(world.now, since, sights, new EveryMinute()).withWallOffset(wallOffset);
+        var observations = new TreeMap<NodeId, NodeSight>();
+        received.forEach(
+                (node, when) -> observations.put(node, new NodeSight(!World.down(state, node), appliedBy(node), when)));
+        return new Observed(world.now, since, observations, new EveryMinute()).withWallOffset(wallOffset);
     }
 
     /** Checks that a tick gives the same result with and without the memo. */

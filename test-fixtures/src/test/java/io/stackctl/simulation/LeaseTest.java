@@ -105,7 +105,7 @@ class LeaseTest {
     }
 
     @Test
-    void meanwhileItSaysWhatItWaitsFor() {
+    void meanwhileItReportsWhatItWaitsFor() {
         var task = runs(Duration.ofSeconds(10));
         lose(task);
         world.runUntil(world.now.plusSeconds(15));

@@ -25,7 +25,7 @@ class LostSuccessorTest {
 
     @ParameterizedTest
     @EnumSource(Rollout.Order.class)
-    void theUpdateGoesOnWithAnother(Rollout.Order order) {
+    void theUpdateContinuesWithAnother(Rollout.Order order) {
         deploy("good:1", order);
         run(Duration.ofMinutes(1));
         var stays = staying().getFirst().node().orElseThrow();

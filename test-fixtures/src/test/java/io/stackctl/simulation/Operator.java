@@ -82,9 +82,10 @@ final class Operator {
                     order.deployedWithDocker(file.stack());
                     volumes.model.unsurveyed();
                     if (prune) {
-                        writers.deployed(world.leader.asked(), file, true);
+                        writers.deployed(world.leader.withPendingRequests(), file, true);
                     } else {
-                        writers.requested(world.leader.asked(), file.spec().services());
+                        writers.requested(
+                                world.leader.withPendingRequests(), file.spec().services());
                     }
                     docker.deploy(file, prune);
                 });
@@ -98,14 +99,14 @@ final class Operator {
                 with(stack, service, live -> rollback(stack, live));
             case OperatorCommand.RemoveService(var stack, var service, var viaDocker) ->
                 with(stack, service, live -> remove(stack, live, viaDocker));
-            case OperatorCommand.Run(var stack, var service, var behaviour) ->
-                with(stack, service, live -> runOnce(live, behaviour));
+            case OperatorCommand.Run(var stack, var service, var behavior) ->
+                with(stack, service, live -> runOnce(live, behavior));
             case OperatorCommand.RemoveStack(var stack, var viaDocker) -> done(() -> remove(stack, viaDocker));
             case OperatorCommand.CreateObject(var kind, var name) -> create(kind, name);
             case OperatorCommand.RemoveObject(var kind, var name) -> remove(kind, name);
             case OperatorCommand.Drain(int node, var drain) -> drain(node, drain);
             case OperatorCommand.Rebalance _ ->
-                handlers.ask(new RebalanceServices(handlers.id(), List.of(), false))
+                handlers.query(new RebalanceServices(handlers.id(), List.of(), false))
                         .isPresent();
             case OperatorCommand.MoveVolume move -> volumes.move(move);
             case OperatorCommand.ForgetVolume(var volume) -> volumes.forget(volume);
@@ -146,7 +147,7 @@ final class Operator {
     }
 
     private boolean with(String stack, String service, Predicate<Service> action) {
-        return Lookup.named(world.leader.asked(), stack + "_" + service)
+        return Lookup.named(world.leader.withPendingRequests(), stack + "_" + service)
                 .filter(action)
                 .isPresent();
     }
@@ -156,7 +157,7 @@ final class Operator {
         if (deploy.reviewed() || world.agents.values().stream().anyMatch(agent -> !agent.up())) {
             volumes.model.unsurveyed();
         }
-        var before = world.leader.asked();
+        var before = world.leader.withPendingRequests();
         var deployed = handlers.deploy(deploy);
         deployed.ifPresent(reply -> {
             ledger.deployed(deploy.file(), reply.plan().orElseThrow());
@@ -169,7 +170,7 @@ final class Operator {
     }
 
     private boolean isOpen(String stack) {
-        return StackPhase.find(world.leader.asked(), stack, false)
+        return StackPhase.find(world.leader.withPendingRequests(), stack, false)
                 .flatMap(Stack::current)
                 .filter(revision -> revision.result() == StackRevision.Result.ROLLING
                         || revision.result() == StackRevision.Result.PAUSED)
@@ -178,7 +179,7 @@ final class Operator {
 
     private boolean rollback(String stack, int to) {
         boolean aborts = to == 0 && isOpen(stack);
-        var begun = handlers.ask(new StackRequests.Rollback(
+        var begun = handlers.query(new StackRequests.Rollback(
                 handlers.id(), stack, Optional.of((long) to).filter(_ -> to > 0), "", ""));
         begun.ifPresent(reply -> ledger.planned(reply.plan().orElseThrow()));
         begun.ifPresent(reply -> model(stack).rolledBack(reply.plan().orElseThrow(), aborts));
@@ -187,25 +188,25 @@ final class Operator {
 
     private boolean operate(Operation operation, String stack, String service) {
         var name = service.isEmpty() ? stack : stack + "_" + service;
-        var done = handlers.ask(new OperateServices(handlers.id(), operation, List.of(name)));
+        var done = handlers.query(new OperateServices(handlers.id(), operation, List.of(name)));
         done.ifPresent(reply -> model(stack).operated(operation, reply.changed().orElseThrow(), service.isEmpty()));
         return done.isPresent();
     }
 
     private boolean scale(String stack, Service live, int replicas) {
-        var spec = world.leader.asked().spec(live);
+        var spec = world.leader.withPendingRequests().spec(live);
         if (!(spec.mode() instanceof Mode.Replicated)) {
             return false;
         }
-        var done = handlers.ask(handlers.dockerUpdate(live, spec.withMode(new Mode.Replicated(replicas))));
+        var done = handlers.query(handlers.dockerUpdate(live, spec.withMode(new Mode.Replicated(replicas))));
         done.ifPresent(_ -> model(stack).scaled(live, replicas, !spec.mode().equals(new Mode.Replicated(replicas))));
         return done.isPresent();
     }
 
     private boolean update(OperatorCommand.Update update, Service live) {
-        var running = world.leader.asked().spec(live);
+        var running = world.leader.withPendingRequests().spec(live);
         var spec = running.withContainer(running.container().withImage(update.image()));
-        var done = handlers.ask(
+        var done = handlers.query(
                 handlers.update(live, update.port() == 0 ? spec : AlteredRecords.withPort(spec, update.port()), false));
         done.ifPresent(reply -> model(update.stack())
                 .updated(live, update.image(), !RequestReader.warnings(reply).isEmpty()));
@@ -213,9 +214,9 @@ final class Operator {
     }
 
     private boolean rollback(String stack, Service live) {
-        var done = handlers.ask(new ServiceRequests.Rollback(handlers.id(), live.name()));
+        var done = handlers.query(new ServiceRequests.Rollback(handlers.id(), live.name()));
         done.ifPresent(reply -> {
-            var state = world.leader.asked();
+            var state = world.leader.withPendingRequests();
             ledger.announced(RequestReader.warnings(reply));
             writers.requested(
                     state, List.of(state.spec(state.services().get(live.id()).orElseThrow())));
@@ -238,11 +239,11 @@ final class Operator {
         return removed;
     }
 
-    private boolean runOnce(Service live, String behaviour) {
-        var spec = world.leader.asked().spec(live);
-        var command = RunOnce.arguments(spec.container().command(), List.of(Images.COMMAND, behaviour));
+    private boolean runOnce(Service live, String behavior) {
+        var spec = world.leader.withPendingRequests().spec(live);
+        var command = RunOnce.arguments(spec.container().command(), List.of(Images.COMMAND, behavior));
         var name = live.name().substring(0, Math.min(live.name().length(), 50)) + StackModel.RUN + ++runs;
-        return handlers.ask(handlers.create(RunOnce.like(spec, name, command, new Mode.Replicated(1)), false))
+        return handlers.query(handlers.create(RunOnce.like(spec, name, command, new Mode.Replicated(1)), false))
                 .isPresent();
     }
 
@@ -251,7 +252,7 @@ final class Operator {
         if (viaDocker) {
             docker.removeStack(stack);
         } else {
-            var removed = handlers.ask(new StackRequests.Remove(handlers.id(), List.of(stack)));
+            var removed = handlers.query(new StackRequests.Remove(handlers.id(), List.of(stack)));
             Violation.unless(removed.isPresent(), "rm is refused: %s", handlers.refusal());
         }
     }
@@ -259,7 +260,7 @@ final class Operator {
     private boolean create(ObjectKind kind, String name) {
         var network =
                 new NetworkSpec(name, "overlay", Immutable.emptyMap(), false, false, Immutable.emptyMap(), List.of());
-        return handlers.ask(
+        return handlers.query(
                         kind == ObjectKind.NETWORK
                                 ? new NetworkRequests.Create(handlers.id(), network)
                                 : new ContentRequests.Create(
@@ -274,7 +275,7 @@ final class Operator {
 
     private boolean drain(int node, boolean drain) {
         var availability = Optional.of(drain ? Node.Availability.DRAIN : Node.Availability.ACTIVE);
-        return handlers.ask(new NodeRequests.Update(
+        return handlers.query(new NodeRequests.Update(
                         handlers.id(),
                         "n" + node,
                         availability,

@@ -40,7 +40,7 @@ sealed interface OperatorCommand {
 
     record RemoveService(String stack, String service, boolean docker) implements OperatorCommand {}
 
-    record Run(String stack, String service, String behaviour) implements OperatorCommand {}
+    record Run(String stack, String service, String behavior) implements OperatorCommand {}
 
     record RemoveStack(String stack, boolean docker) implements OperatorCommand {}
 

@@ -38,7 +38,7 @@ class OutOfSyncNodeTest {
 
     @ParameterizedTest
     @EnumSource(Rollout.Order.class)
-    void anUpdateGoesOnWithoutIt(Rollout.Order order) {
+    void anUpdateContinuesWithoutIt(Rollout.Order order) {
         var web = web().replicas(4).update(SpecBuilder.rollout(2, order, Rollout.OnFailure.PAUSE));
         deploy(web.image("good:1"));
         assertThat(serving()).contains(STALLED);

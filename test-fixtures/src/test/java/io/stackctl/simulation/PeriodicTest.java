@@ -29,7 +29,7 @@ class PeriodicTest {
 
     @ParameterizedTest
     @EnumSource
-    void aDeployTheNextReleaseAndTheWayBackAllEndWell(Rollout.Order order) {
+    void aDeployTheNextReleaseAndTheRollbackAllEndWell(Rollout.Order order) {
         deployed(spec("batch:1", order));
         assertThat(progress()).isInstanceOf(Progress.Settled.class);
         assertThat(verdict(false)).isInstanceOf(Verdict.Converged.class);
@@ -45,7 +45,7 @@ class PeriodicTest {
     }
 
     @Test
-    void aServiceThatServedUntilNowMakesRoomForOneThatEndsAtOnce() {
+    void aServiceThatServedUntilNowYieldsToOneThatEndsAtOnce() {
         deployed(spec("good:1", Rollout.Order.START_FIRST));
         deployed(spec("batch:2", Rollout.Order.START_FIRST));
         assertThat(verdict(false)).isInstanceOf(Verdict.Converged.class);
@@ -61,7 +61,7 @@ class PeriodicTest {
     }
 
     @Test
-    void aFirstRunThatFailsIsToldAtOnceAndNotAfterTheNext() {
+    void aFirstRunThatFailsIsReportedAtOnceAndNotAfterTheNext() {
         deployed(spec("broken:1", Rollout.Order.STOP_FIRST));
         assertThat(progress())
                 .isInstanceOfSatisfying(
@@ -110,7 +110,7 @@ class PeriodicTest {
     private Verdict verdict(boolean back) {
         var status = StatusReader.read(StatusWriter.stack(world.state, Requests.STACK_NAME));
         var expected = new Expectation(status.revision(), status.stackRevision(), true, List.of());
-        return Verdict.of(status, back ? expected.goingBack() : expected);
+        return Verdict.of(status, back ? expected.forRollback() : expected);
     }
 
     private List<Task> staying() {

@@ -85,7 +85,7 @@ final class PlacedTogether implements Invariant {
                         Violation.unless(
                                 nodes.size() < 2
                                         || new VolumeScheduler(world.state)
-                                                .whyGroupApart(world.state, spec)
+                                                .whyGroupCannotShareNode(world.state, spec)
                                                 .isPresent(),
                                 "%s and %s run on %s without a warning",
                                 spec.name(),

@@ -95,7 +95,7 @@ enum PlantedBug {
     /** A task that fails in a rollout is replaced twice. */
     RESTARTED_AND_UPDATED {
         @Override
-        void answer(ClusterState state, Ids ids, List<Change> changes) {
+        void respond(ClusterState state, Ids ids, List<Change> changes) {
             for (var change : List.copyOf(changes)) {
                 if (change instanceof Change.PutTask(var task)
                         && state.tasks().get(task.key()).isEmpty()
@@ -118,12 +118,12 @@ enum PlantedBug {
     RUNNING_COUNTS_AS_SERVING {
         @Override
         Observed seen(ClusterState state, Observed observed) {
-            var sights = new TreeMap<>(observed.nodes());
+            var observations = new TreeMap<>(observed.nodes());
             state.nodes()
                     .keys()
-                    .forEach(id ->
-                            sights.put(id, new Observed.NodeSight(true, new Revision(Long.MAX_VALUE), observed.now())));
-            return new Observed(observed.now(), observed.since(), sights, observed.timetable())
+                    .forEach(id -> observations.put(
+                            id, new Observed.NodeSight(true, new Revision(Long.MAX_VALUE), observed.now())));
+            return new Observed(observed.now(), observed.since(), observations, observed.timetable())
                     .withWallOffset(observed.wallOffset());
         }
     },
@@ -229,7 +229,7 @@ enum PlantedBug {
     /** Starting a scheduled run does not record the time of the next run. */
     TURN_TAKEN_TWICE {
         @Override
-        void answer(ClusterState state, Ids ids, List<Change> changes) {
+        void respond(ClusterState state, Ids ids, List<Change> changes) {
             changes.replaceAll(change -> change instanceof Change.PutService(var service)
                             && state.services()
                                     .get(service.id())
@@ -260,7 +260,7 @@ enum PlantedBug {
     /** A stack rollback restores only the service that failed. */
     STACK_GOES_BACK_IN_PART {
         @Override
-        void answer(ClusterState state, Ids ids, List<Change> changes) {
+        void respond(ClusterState state, Ids ids, List<Change> changes) {
             boolean goesBack = changes.stream()
                     .anyMatch(change -> change instanceof Change.PutStack(var stack)
                             && stack.current().flatMap(StackRevision::restores).isPresent());
@@ -272,7 +272,7 @@ enum PlantedBug {
     /** A service's virtual IP is treated as free and is allocated to a task. */
     SERVICE_ADDRESS_GIVEN_TO_A_TASK {
         @Override
-        void answer(ClusterState state, Ids ids, List<Change> changes) {
+        void respond(ClusterState state, Ids ids, List<Change> changes) {
             changes.replaceAll(change -> change instanceof Change.PutTask(var task)
                             && state.tasks()
                                     .get(task.key())
@@ -296,7 +296,7 @@ enum PlantedBug {
     /** A service never releases the virtual IPs of networks that it has left. */
     SERVICE_ADDRESS_NEVER_GIVEN_BACK {
         @Override
-        void answer(ClusterState state, Ids ids, List<Change> changes) {
+        void respond(ClusterState state, Ids ids, List<Change> changes) {
             changes.replaceAll(change -> change instanceof Change.PutService(var service)
                     ? new Change.PutService(service.withAddresses(kept(state, service)))
                     : change);
@@ -313,18 +313,18 @@ enum PlantedBug {
     /** A client that waits for four tasks checks slots 1 to 4, whichever slots the cluster has kept. */
     SLOTS_COUNTED_FROM_ONE {
         @Override
-        StackStatus seen(StackStatus told) {
+        StackStatus seen(StackStatus reported) {
             var services =
-                    told.services().stream().map(AlteredRecords::firstSlots).toList();
+                    reported.services().stream().map(AlteredRecords::firstSlots).toList();
             return new StackStatus(
-                    told.revision(),
-                    told.name(),
-                    told.phase(),
-                    told.stackRevision(),
+                    reported.revision(),
+                    reported.name(),
+                    reported.phase(),
+                    reported.stackRevision(),
                     services,
-                    told.nodes(),
-                    told.at(),
-                    told.whyBack());
+                    reported.nodes(),
+                    reported.at(),
+                    reported.whyBack());
         }
     };
 
@@ -346,11 +346,11 @@ enum PlantedBug {
         return observed;
     }
 
-    void answer(ClusterState state, Ids ids, List<Change> changes) {}
+    void respond(ClusterState state, Ids ids, List<Change> changes) {}
 
     /** Returns the status as a client with this bug sees it. */
-    StackStatus seen(StackStatus told) {
-        return told;
+    StackStatus seen(StackStatus reported) {
+        return reported;
     }
 
     /** Runs a tick as a reconciler with this bug would. */
@@ -378,7 +378,7 @@ enum PlantedBug {
                 changes.add(setRight(state, change));
             }
         }
-        answer(state, ids, changes);
+        respond(state, ids, changes);
         return new Tick(changes, tick.wakeAt());
     }
 

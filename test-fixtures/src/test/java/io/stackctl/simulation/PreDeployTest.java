@@ -61,7 +61,7 @@ class PreDeployTest {
         var migration = service("demo_web-pre-deploy");
         assertThat(migration.preDeploy()).isTrue();
         assertThat(tasks("demo_web")).containsExactlyElementsOf(before);
-        assertThat(verdict()).isInstanceOf(Verdict.UnderWay.class);
+        assertThat(verdict()).isInstanceOf(Verdict.InProgress.class);
         assertThat(requests.release(List.of(web("good:3", 2), mail("good:3"))))
                 .as("the next deploy is refused")
                 .isNotEmpty();

@@ -141,7 +141,7 @@ class ProblemsTest {
     private void put(ServiceSpec spec) {
         var handlers = new Handlers(world);
         var live = world.service(spec.name());
-        assertThat(handlers.ask(
+        assertThat(handlers.query(
                         live.isPresent() ? handlers.update(live.get(), spec, false) : handlers.create(spec, false)))
                 .as(handlers::refusal)
                 .isPresent();

@@ -67,7 +67,7 @@ class ProjectDependentsTest {
     }
 
     @Test
-    void aDeployThatReplacesADependencyReplacesTheDependentsThatAskForIt() {
+    void aDeployThatReplacesADependencyReplacesTheDependentsThatRequestIt() {
         var web = "web good:1 depends_on=db restarts-with";
         var worker = "worker good:1 depends_on=db";
         up("db good:1", web, worker);

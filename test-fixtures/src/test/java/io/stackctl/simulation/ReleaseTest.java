@@ -287,8 +287,8 @@ class ReleaseTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"good", "broken", "hanging"})
-    void dockerStackRmRemovesAStackWithAPreDeployJob(String behaviour) {
-        steps.begin("web good:1 pre-deploy=" + behaviour);
+    void dockerStackRmRemovesAStackWithAPreDeployJob(String behavior) {
+        steps.begin("web good:1 pre-deploy=" + behavior);
         steps.accepted(new OperatorCommand.Wait(20_000));
         steps.accepted(new OperatorCommand.RemoveStack("a", true));
         steps.scenario.comesToRest();

@@ -58,7 +58,7 @@ final class Requests {
     }
 
     /** Creates a stack with the same name as the one being removed. */
-    void createStackAnew() {
+    void createStackAgain() {
         stack = new StackId(world.leader.newId());
         createStack();
     }
@@ -155,8 +155,8 @@ final class Requests {
 
     /** Records the next revision in the same transaction as the pending requests. */
     void deployedAtOnce(Optional<StackRevision.OnFailure> onFailure) {
-        var asked = world.leader.asked();
-        asked.stacks().get(stack).ifPresent(live -> revise(live, asked, onFailure));
+        var requested = world.leader.withPendingRequests();
+        requested.stacks().get(stack).ifPresent(live -> revise(live, requested, onFailure));
     }
 
     /**
@@ -165,8 +165,9 @@ final class Requests {
      * @return the reasons for refusing the deploy; empty if it was accepted
      */
     List<Refusal> release(List<ServiceSpec> services) {
-        var asked = world.leader.asked();
-        var networks = asked.networks()
+        var requested = world.leader.withPendingRequests();
+        var networks = requested
+                .networks()
                 .values()
                 .filter(network -> !network.removing() && network.stack().equals(Optional.of(stack)))
                 .map(Network::spec)
@@ -174,7 +175,7 @@ final class Requests {
         var files =
                 new StackSpec(STACK_NAME, services, networks, List.of(), List.of(), List.of(), List.of(), List.of());
         var context = new PlanContext(world.now, world.leader::newId, "user", "", Optional.empty());
-        return switch (StackPlanner.plan(asked, files, new DeployOptions(false, true), Contents.NONE, context)) {
+        return switch (StackPlanner.plan(requested, files, new DeployOptions(false, true), Contents.NONE, context)) {
             case Planned.Refused(var reasons) -> reasons;
             case Planned.Accepted(var plan) -> {
                 for (var change : plan.changes()) {
@@ -210,8 +211,8 @@ final class Requests {
 
     /** Rebalances all services. */
     void rebalance() {
-        var asked = world.leader.asked();
-        var moves = Rebalance.of(asked, asked.services().values().toList(), world.now);
+        var requested = world.leader.withPendingRequests();
+        var moves = Rebalance.of(requested, requested.services().values().toList(), world.now);
         if (!moves.isEmpty()) {
             world.coverage.hit(Fault.REBALANCED);
             world.leader.request(moves.stream()
@@ -221,23 +222,25 @@ final class Requests {
     }
 
     void operate(Service service, Operation operation) {
-        var asked = world.leader.asked();
-        asked.services()
+        var requested = world.leader.withPendingRequests();
+        requested
+                .services()
                 .get(service.id())
                 .filter(live -> !live.removing())
                 .ifPresent(live ->
-                        world.leader.request(ServiceOperations.changes(asked, List.of(live), operation, world.now)
+                        world.leader.request(ServiceOperations.changes(requested, List.of(live), operation, world.now)
                                 .toArray(Change[]::new)));
     }
 
-    private void revise(Stack live, ClusterState asked, Optional<StackRevision.OnFailure> onFailure) {
+    private void revise(Stack live, ClusterState requested, Optional<StackRevision.OnFailure> onFailure) {
         var services = new TreeMap<String, SpecKey>();
-        for (var service : asked.services()) {
+        for (var service : requested.services()) {
             if (!service.removing()) {
                 services.put(service.name(), service.spec());
             }
         }
-        var networks = asked.networks()
+        var networks = requested
+                .networks()
                 .values()
                 .filter(network -> !network.removing())
                 .map(Network::id)
@@ -296,8 +299,8 @@ final class Requests {
 
     void remove(Service service) {
         world.coverage.hit(Fault.SERVICE_REMOVED);
-        var asked = world.leader.asked();
-        if (Release.of(asked, service)
+        var requested = world.leader.withPendingRequests();
+        if (Release.of(requested, service)
                 .filter(release -> release.revision().waits())
                 .isEmpty()) {
             world.leader.request(new Change.PutService(service.onTheWayOut(world.now)));
@@ -305,11 +308,11 @@ final class Requests {
         }
         // The removal may cancel the revision that waits.
         var context = new PlanContext(world.now, world.leader::newId, "user", "", Optional.empty());
-        world.leader.request(ServicePlans.remove(asked, service, context).toArray(Change[]::new));
+        world.leader.request(ServicePlans.remove(requested, service, context).toArray(Change[]::new));
     }
 
     void removeStack() {
-        switch (StackRemoval.plan(world.leader.asked(), STACK_NAME, world.now)) {
+        switch (StackRemoval.plan(world.leader.withPendingRequests(), STACK_NAME, world.now)) {
             case StackRemoval.Outcome.Removing(var _, var changes) ->
                 world.leader.request(changes.toArray(Change[]::new));
             case StackRemoval.Outcome.Nothing(var why) -> throw new Violation("there is nothing to remove: " + why);

@@ -39,7 +39,7 @@ class RunOnceTest {
     }
 
     @Test
-    void itDoesNotStartElsewhereWhenItsNodeIsLostAndTellsItsEndWhenThatIsBack() {
+    void itDoesNotStartElsewhereWhenItsNodeIsLostAndReportsItsEndWhenThatIsBack() {
         var first = task();
         var node = first.node().orElseThrow();
         var agent = Objects.requireNonNull(world.agents.get(node));

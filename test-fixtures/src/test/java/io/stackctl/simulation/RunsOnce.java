@@ -22,7 +22,7 @@ final class RunsOnce implements Invariant {
     private final Map<Place, Start> starts = new HashMap<>();
 
     /** The time of the last user request for each service, including resuming an update. */
-    private final Map<ServiceId, Instant> asked = new HashMap<>();
+    private final Map<ServiceId, Instant> requested = new HashMap<>();
 
     @Override
     public void committed(World world, List<Change> changes) {
@@ -31,7 +31,7 @@ final class RunsOnce implements Invariant {
                 var rolling =
                         service.progress() instanceof Progress.Rolling now ? now.startedAt() : service.updatedAt();
                 var latest = rolling.isAfter(service.updatedAt()) ? rolling : service.updatedAt();
-                asked.merge(service.id(), latest, (one, other) -> one.isAfter(other) ? one : other);
+                requested.merge(service.id(), latest, (one, other) -> one.isAfter(other) ? one : other);
             }
         }
     }
@@ -48,7 +48,7 @@ final class RunsOnce implements Invariant {
         boolean once = world.state.spec(service.get()).restart().condition() == Restart.Condition.NONE;
         if (once && before != null && !before.task().equals(key) && spec.keepsTasksOf(before.spec())) {
             Violation.unless(
-                    !asked.getOrDefault(key.service(), Instant.EPOCH).isBefore(before.at()),
+                    !requested.getOrDefault(key.service(), Instant.EPOCH).isBefore(before.at()),
                     "%s runs once, and %s starts on %s after %s",
                     service.get().name(),
                     key,

@@ -182,7 +182,7 @@ final class Scenario {
             world.coverage.hit(Fault.DEPLOYED_IN_REMOVAL);
         }
         var specs = new SpecPool(seed, world.random, false, List.of("net"));
-        requests.createStackAnew();
+        requests.createStackAgain();
         createNetworks(List.of("net"), Optional.empty());
         specs.names().forEach(name -> requests.deploy(specs.first(name)));
         requests.deployed();

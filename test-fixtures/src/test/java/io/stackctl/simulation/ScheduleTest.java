@@ -35,7 +35,7 @@ class ScheduleTest {
     }
 
     @Test
-    void eachTurnHasOneRunWhoeverLeadsAndTheNewestAreKept() {
+    void eachTurnHasOneRunAcrossLeaderChangesAndTheNewestAreKept() {
         deploy(backup("batch:1", Overlap.SKIP));
         until("00:04:30");
         assertThat(numbers()).containsExactly(2, 3, 4);

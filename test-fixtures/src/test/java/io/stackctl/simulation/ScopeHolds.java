@@ -89,17 +89,17 @@ final class ScopeHolds implements Invariant {
                                 .flatMap(task -> task.addresses().stream())
                                 .map(TaskAddress::address)))
                 .toList();
-        var pictures = Pictures.of(state);
-        state.nodes().keys().forEach(node -> checkNames(pictures, node, ofClients));
+        var nodeStates = Pictures.of(state);
+        state.nodes().keys().forEach(node -> checkNames(nodeStates, node, ofClients));
     }
 
-    private static void checkNames(Pictures pictures, NodeId node, List<Ipv4Address> ofClients) {
-        pictures.picture(node).zones().forEach((network, zone) -> {
-            for (var service : pictures.names().get(network).stream()
+    private static void checkNames(Pictures nodeStates, NodeId node, List<Ipv4Address> ofClients) {
+        nodeStates.picture(node).zones().forEach((network, zone) -> {
+            for (var service : nodeStates.names().get(network).stream()
                     .flatMap(names -> names.keys())
                     .toList()) {
                 var name =
-                        pictures.state().services().get(service).orElseThrow().name();
+                        nodeStates.state().services().get(service).orElseThrow().name();
                 for (var query : List.of(name, "tasks." + name)) {
                     Violation.unless(
                             !OF_ADMIN.matcher(name).matches()

@@ -78,7 +78,7 @@ final class ScopedClient {
 
     /** {@code enforced} is the grant that the control loop applies. A test plants a bug by passing a wider one. */
     boolean run(Call command, Grant enforced) {
-        var before = world.leader.asked();
+        var before = world.leader.withPendingRequests();
         var planned = request(command)
                 .map(request -> request.plan(before, new Request.Context(world.now, world.leader::newId)));
         if (!(planned.orElse(null) instanceof Request.Planned.Accepted<?> accepted)) {
@@ -92,7 +92,7 @@ final class ScopedClient {
         }
         world.leader.request(
                 SpecPolicy.withScope(command.grant(), before, changes).toArray(Change[]::new));
-        invariant.accepted(command.grant(), before, world.leader.asked());
+        invariant.accepted(command.grant(), before, world.leader.withPendingRequests());
         return true;
     }
 
@@ -136,8 +136,8 @@ final class ScopedClient {
                 Optional.of(new ContentRequests.Create(
                         handlers.id(), ObjectKind.SECRET, name, labels, Bytes.of(new byte[] {1}), Optional.empty()));
             case UPDATE_SERVICE ->
-                Lookup.named(world.leader.asked(), name).map(live -> {
-                    var spec = world.leader.asked().spec(live);
+                Lookup.named(world.leader.withPendingRequests(), name).map(live -> {
+                    var spec = world.leader.withPendingRequests().spec(live);
                     return handlers.update(live, spec.withForceUpdate(spec.forceUpdate() + 1), false);
                 });
             case REMOVE_SERVICE -> Optional.of(new ServiceRequests.Remove(handlers.id(), List.of(name)));
@@ -156,7 +156,7 @@ final class ScopedClient {
                 stack, List.of(labeled(service, stack)), List.of(), List.of(), List.of(), networks, secrets, List.of());
         var message =
                 DeployRequest.newBuilder().setRequestId(handlers.id().value()).setStack(SpecCodec.toMessage(spec));
-        return Optional.of(RequestReader.read(message.build(), world.leader.asked()));
+        return Optional.of(RequestReader.read(message.build(), world.leader.withPendingRequests()));
     }
 
     private static ServiceSpec labeled(ServiceSpec spec, String stack) {
@@ -184,14 +184,14 @@ final class ScopedClient {
 
     /** Removes the clients' stacks and standalone services, as an admin. */
     void removeEverything() {
-        var state = world.leader.asked();
+        var state = world.leader.withPendingRequests();
         state.services()
                 .values()
                 .filter(service -> service.stack().isEmpty() && STACKS.contains(OwningStack.of(state, service)))
-                .forEach(service -> handlers.ask(new ServiceRequests.Remove(handlers.id(), List.of(service.name()))));
+                .forEach(service -> handlers.query(new ServiceRequests.Remove(handlers.id(), List.of(service.name()))));
         state.stacks()
                 .values()
                 .filter(stack -> STACKS.contains(stack.name()))
-                .forEach(stack -> handlers.ask(new StackRequests.Remove(handlers.id(), List.of(stack.name()))));
+                .forEach(stack -> handlers.query(new StackRequests.Remove(handlers.id(), List.of(stack.name()))));
     }
 }

@@ -33,7 +33,7 @@ class ServiceDnsTest {
     }
 
     @Test
-    void asSoonAsOneServesTheNameLeadsToThoseThatDo() {
+    void asSoonAsOneServesTheNameResolvesToThoseThatDo() {
         deploy("good:1");
         assertThat(addresses("web")).hasSize(2);
         world.calm = false;

@@ -186,7 +186,7 @@ final class ServiceFile {
             configs.add(file(archiveName(stack, name)));
         }
         var labeled =
-                labelled(spec.withContainer(mounting(spec.container(), stack).withFiles(secrets, configs)), stack);
+                labeled(spec.withContainer(mounting(spec.container(), stack).withFiles(secrets, configs)), stack);
         if (!peers.isEmpty()) {
             labeled = Colocation.with(labeled, peers);
         }
@@ -269,7 +269,7 @@ final class ServiceFile {
         return container.withMounts(mounts).withLabels(containerLabels);
     }
 
-    private ServiceSpec labelled(ServiceSpec spec, String stack) {
+    private ServiceSpec labeled(ServiceSpec spec, String stack) {
         var labels = new TreeMap<>(Map.of(Namespace.LABEL, stack));
         if (restartsWith && !dependsOn.isEmpty()) {
             labels.put(ProjectLifecycle.RESTART_WITH_LABEL, dependsOn);

@@ -28,7 +28,7 @@ final class SpecPool {
     private final boolean leased;
     private final RandomGenerator timetable;
     private final boolean periodic;
-    private final RandomGenerator ways;
+    private final RandomGenerator paths;
     private final RandomGenerator runs;
     private final boolean once;
     private final boolean moving;
@@ -50,8 +50,8 @@ final class SpecPool {
         this.leased = rough && new SplittableRandom(~seed).nextInt(3) == 0;
         this.timetable = new SplittableRandom(seed * 31 + 7);
         this.periodic = rough && timetable.nextInt(4) == 0;
-        this.ways = new SplittableRandom(seed * 37 + 11);
-        this.moving = rough && ways.nextInt(3) == 0;
+        this.paths = new SplittableRandom(seed * 37 + 11);
+        this.moving = rough && paths.nextInt(3) == 0;
         this.runs = new SplittableRandom(seed * 41 + 13);
         this.once = rough && runs.nextInt(4) == 0;
         this.rough = rough;
@@ -192,13 +192,13 @@ final class SpecPool {
 
     private ServiceSpec withImage(ServiceSpec spec, String image) {
         var changed = spec.withContainer(spec.container().withImage(image + ":" + ++images));
-        return moving && ways.nextBoolean() ? elsewhere(changed) : changed;
+        return moving && paths.nextBoolean() ? elsewhere(changed) : changed;
     }
 
     /** Returns the spec on random networks, with or without a virtual IP. */
     private ServiceSpec elsewhere(ServiceSpec spec) {
         var on = networks.stream()
-                .filter(_ -> ways.nextBoolean())
+                .filter(_ -> paths.nextBoolean())
                 .map(name -> new NetworkAttachment(name, List.of(), Immutable.emptyMap(), Optional.empty()))
                 .toList();
         return new ServiceSpec(
@@ -213,7 +213,7 @@ final class SpecPool {
                 spec.placement(),
                 on,
                 spec.ports(),
-                ways.nextInt(4) == 0 ? EndpointMode.DNSRR : EndpointMode.VIP,
+                paths.nextInt(4) == 0 ? EndpointMode.DNSRR : EndpointMode.VIP,
                 spec.pace(),
                 spec.dependencies(),
                 spec.forceUpdate(),

@@ -68,7 +68,8 @@ final class StackModel implements Invariant {
     }
 
     void deployed(OperatorCommand.Deploy deploy, StackPlan plan) {
-        var id = StackPhase.find(world.leader.asked(), stack, false).map(Stack::id);
+        var id = StackPhase.find(world.leader.withPendingRequests(), stack, false)
+                .map(Stack::id);
         if (!id.equals(deployedStack)) {
             // Docker's CLI can remove a stack by pruning its last service.
             deployedStack = id;
@@ -137,12 +138,12 @@ final class StackModel implements Invariant {
         }
         interrupt();
         await(
-                new Expectation(world.state.revision().next(), plan.to(), !plan.isEmpty(), plan.steps()).goingBack(),
+                new Expectation(world.state.revision().next(), plan.to(), !plan.isEmpty(), plan.steps()).forRollback(),
                 Optional.empty());
     }
 
     void operated(Operation operation, SortedSet<ServiceId> changed, boolean wholeStack) {
-        var state = world.leader.asked();
+        var state = world.leader.withPendingRequests();
         var names = changed.stream()
                 .map(id -> state.services().get(id).orElseThrow())
                 .filter(service -> !service.preDeploy())
@@ -157,7 +158,9 @@ final class StackModel implements Invariant {
                             .flatMap(Stack::current)
                             .orElseThrow()
                             .number();
-                    await(new Expectation(world.state.revision().next(), number, true, List.of()).goingBack(), canary);
+                    await(
+                            new Expectation(world.state.revision().next(), number, true, List.of()).forRollback(),
+                            canary);
                 }
             }
             case PAUSE, RESUME -> {}
@@ -185,7 +188,7 @@ final class StackModel implements Invariant {
     }
 
     void serviceRolledBack(Service service, boolean warned) {
-        var state = world.leader.asked();
+        var state = world.leader.withPendingRequests();
         manual.replicas.remove(service.name());
         updated(
                 service,
@@ -197,7 +200,7 @@ final class StackModel implements Invariant {
 
     void removed(Service service) {
         removedAny = true;
-        if (StackPhase.find(world.leader.asked(), stack, false).isEmpty()) {
+        if (StackPhase.find(world.leader.withPendingRequests(), stack, false).isEmpty()) {
             forget();
         } else if (!service.preDeploy()) {
             manual.override(service.name());
@@ -271,7 +274,7 @@ final class StackModel implements Invariant {
                         List.of(),
                         expected.back()));
         switch (verdict) {
-            case Verdict.UnderWay _ -> {
+            case Verdict.InProgress _ -> {
                 nearEnd = status.phase() != StackPhase.PAUSED && !rolls;
                 return;
             }

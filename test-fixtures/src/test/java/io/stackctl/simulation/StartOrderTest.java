@@ -44,7 +44,7 @@ class StartOrderTest {
     }
 
     @Test
-    void untilThenTheTaskIsPreparedAndSaysWhatItWaitsFor() {
+    void untilThenTheTaskIsPreparedAndReportsWhatItWaitsFor() {
         deploy(service("db", "missing:1"), service("web", "good:1").after("db", Condition.STARTED));
         run(Duration.ofSeconds(5));
         assertThat(tasks("web")).singleElement().satisfies(task -> {
@@ -146,7 +146,7 @@ class StartOrderTest {
     }
 
     @Test
-    void aCircleHoldsNobody() {
+    void aCycleBlocksNoService() {
         deploy(
                 service("a", "good:1").after("b", Condition.HEALTHY),
                 service("b", "good:1").after("c", Condition.STARTED),
@@ -159,7 +159,7 @@ class StartOrderTest {
     }
 
     @Test
-    void whatOnlyLeadsToACircleWaitsForIt() {
+    void whatOnlyLeadsToACycleWaitsForIt() {
         deploy(
                 service("a", "good:1").after("b", Condition.HEALTHY),
                 service("b", "good:1").after("a", Condition.HEALTHY),

@@ -56,7 +56,7 @@ class StopTest {
     }
 
     @Test
-    void anUpdateThatIsStoppedInTheMiddleGoesOnWithTheStart() {
+    void anUpdateThatIsStoppedInTheMiddleContinuesWithTheStart() {
         var spec = SpecBuilder.service("demo_web").replicas(4).image("good:1").build();
         deploy(spec);
         requests.deploy(spec.withContainer(spec.container().withImage("good:2")));

@@ -25,7 +25,10 @@ class StoredImagesTest {
             var world = scenario.world;
             // As in OperatorScenario.run: an ended task's assignment may name a config that a script removes.
             world.invariants.removeIf(DesiredStateConsistent.class::isInstance);
-            world.leader.asked().nodes().forEach(node -> world.leader.request(new Change.PutNode(upgraded(node))));
+            world.leader
+                    .withPendingRequests()
+                    .nodes()
+                    .forEach(node -> world.leader.request(new Change.PutNode(upgraded(node))));
             for (var command : OperatorScript.of(seed)) {
                 if (command instanceof OperatorCommand.Faults) {
                     continue;
@@ -38,7 +41,7 @@ class StoredImagesTest {
                 }
                 scenario.operator.run(command);
                 collect(world);
-                var state = world.leader.asked();
+                var state = world.leader.withPendingRequests();
                 var references = ImageCatalog.users(state).keySet();
                 used += references.size();
                 assertThat(state.images().values().map(StoredImage::reference).distinct())
@@ -47,7 +50,9 @@ class StoredImagesTest {
             }
             scenario.finish();
             collect(world);
-            assertThat(world.leader.asked().images()).as("seed %d", seed).isEmpty();
+            assertThat(world.leader.withPendingRequests().images())
+                    .as("seed %d", seed)
+                    .isEmpty();
         }
         assertThat(used).isGreaterThan(SEEDS);
     }
@@ -57,19 +62,19 @@ class StoredImagesTest {
             var reference =
                     StoredReference.of(name, "0".repeat(64)).orElseThrow().text();
             var image = new StoredImage(stack, name, reference, List.of(), true, world.now, Optional.empty());
-            request(world, ImageCatalog.add(world.leader.asked(), image));
+            request(world, ImageCatalog.add(world.leader.withPendingRequests(), image));
         }
     }
 
     /** Removes the tags first, so that only specs keep images. */
     private static void collect(World world) {
         world.leader
-                .asked()
+                .withPendingRequests()
                 .images()
                 .values()
                 .filter(StoredImage::tagged)
                 .forEach(image -> request(world, List.of(new Change.PutImage(image.withTag(false)))));
-        request(world, ImageCatalog.collect(world.leader.asked(), world.now));
+        request(world, ImageCatalog.collect(world.leader.withPendingRequests(), world.now));
     }
 
     private static void request(World world, List<Change> changes) {

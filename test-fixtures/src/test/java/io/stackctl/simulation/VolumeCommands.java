@@ -25,8 +25,8 @@ final class VolumeCommands {
 
     boolean failover(boolean enabled) {
         model.failover(enabled);
-        world.leader.request(
-                new Change.PutSettings(world.leader.asked().settings().waitingForVolumes(!enabled)));
+        world.leader.request(new Change.PutSettings(
+                world.leader.withPendingRequests().settings().waitingForVolumes(!enabled)));
         return true;
     }
 
@@ -53,7 +53,7 @@ final class VolumeCommands {
 
     boolean forget(String volume) {
         boolean done = location(volume)
-                .filter(node -> apply(VolumeOperations.forget(world.leader.asked(), volume, node)))
+                .filter(node -> apply(VolumeOperations.forget(world.leader.withPendingRequests(), volume, node)))
                 .isPresent();
         if (done) {
             model.forgotten(volume);
@@ -70,7 +70,7 @@ final class VolumeCommands {
         if (from.isEmpty()
                 || isLost(move.volume(), from.get())
                 || !apply(VolumeOperations.beginMove(
-                        world.leader.asked(), move.volume(), from.get(), to, id, world.now))) {
+                        world.leader.withPendingRequests(), move.volume(), from.get(), to, id, world.now))) {
             return false;
         }
         if (move.interrupted()) {
@@ -89,13 +89,13 @@ final class VolumeCommands {
             }
             apply(VolumeOperations.renew(world.state, id, world.now));
         }
-        apply(VolumeOperations.abandon(world.leader.asked(), id));
+        apply(VolumeOperations.abandon(world.leader.withPendingRequests(), id));
         return false;
     }
 
     private Optional<NodeId> location(String volume) {
         return world.leader
-                .asked()
+                .withPendingRequests()
                 .volumes()
                 .get(volume)
                 .flatMap(known -> known.nodes().stream().findFirst());

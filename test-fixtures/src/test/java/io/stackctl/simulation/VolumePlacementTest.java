@@ -269,8 +269,8 @@ class VolumePlacementTest {
     @Test
     void anUpgradedClusterTakesLocationsFromItsTasks() {
         steps.accepted(new OperatorCommand.VolumeFailover(true));
-        steps.world.leader.request(
-                new Change.PutSettings(steps.world.leader.asked().settings().withFormat(5)));
+        steps.world.leader.request(new Change.PutSettings(
+                steps.world.leader.withPendingRequests().settings().withFormat(5)));
         steps.deploy("db good:1 replicas=1 volume=data node=n2", "report good:2 replicas=1 JOB volume=data node=n1");
         assertThat(steps.world.state.volumes().isEmpty()).isTrue();
 

@@ -31,10 +31,10 @@ final class WaitsEnd implements Invariant {
         }
     }
 
-    private static void check(World world, StackStatus told) {
-        var status = world.seen(told);
+    private static void check(World world, StackStatus reported) {
+        var status = world.seen(reported);
         var expected = new Expectation(status.revision(), status.stackRevision(), true, List.of());
-        if (Verdict.of(status, expected) instanceof Verdict.UnderWay) {
+        if (Verdict.of(status, expected) instanceof Verdict.InProgress) {
             boolean forSomething = status.services().stream()
                     .flatMap(service -> service.tasks().stream())
                     .anyMatch(task -> comesUp(task) && !task.rests(status.at()));

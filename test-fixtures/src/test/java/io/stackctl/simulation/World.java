@@ -92,8 +92,8 @@ final class World {
     }
 
     /** Returns the status as the CLI sees it, including any planted bug. */
-    StackStatus seen(StackStatus told) {
-        return bug.map(planted -> planted.seen(told)).orElse(told);
+    StackStatus seen(StackStatus reported) {
+        return bug.map(planted -> planted.seen(reported)).orElse(reported);
     }
 
     boolean chance(double probability) {
@@ -166,7 +166,7 @@ final class World {
         var conditions = Arrays.stream(kinds)
                 .map(kind -> new NodeCondition(kind, "simulated", now))
                 .toList();
-        leader.asked()
+        leader.withPendingRequests()
                 .nodes()
                 .get(id)
                 .ifPresent(node -> leader.request(new Change.PutNode(node.withConditions(conditions, now))));

@@ -51,12 +51,12 @@ public final class Agent implements AutoCloseable {
     private final LocalState disk;
     private final NodeDescriber describer;
     private final ClientRequests clients;
-    private final ConnectivityProber ways;
+    private final ConnectivityProber prober;
     private final HostProber host;
     private final Optional<LoadedImages> images;
     private final Optional<DownloadedFiles> files;
     private final Optional<ImageCleanup> cleanup;
-    private final DesiredStateApplier follower;
+    private final DesiredStateApplier applier;
     private final ConditionMonitor conditions;
     private final ClockCheck clock;
     private final WakeSignal redescribe = new WakeSignal();
@@ -66,7 +66,7 @@ public final class Agent implements AutoCloseable {
     /** The latest revision found on disk when the daemon started. */
     private volatile Revision known = Revision.ZERO;
 
-    private volatile Revision followed = Revision.ZERO;
+    private volatile Revision applied = Revision.ZERO;
     private volatile Optional<Node.Description> description = Optional.empty();
     private volatile boolean closed;
     private volatile Runnable onRemoved = () -> {};
@@ -117,7 +117,7 @@ public final class Agent implements AutoCloseable {
                 new TaskLogs(settings.owner().node(), link, worker, runtime),
                 new TaskCommands(link, worker, runtime, worker.processes()),
                 new VolumeCommands(link, runtime, worker.volumes()));
-        this.ways = new ConnectivityProber(settings.owner().node(), ProbeLimits.PORT, plane::encryptedWay);
+        this.prober = new ConnectivityProber(settings.owner().node(), ProbeLimits.PORT, plane::respondsEncrypted);
         this.host = new HostProber(plane::holder, plane::firewallFaults);
         this.images = link.channel()
                 .flatMap(manager -> runtime.images()
@@ -138,8 +138,8 @@ public final class Agent implements AutoCloseable {
                                 worker.images().pulled(),
                                 ImageCleanup.UsedImages.from(manager),
                                 () -> needsSpace(runtime))));
-        this.follower = new DesiredStateApplier(worker, reporter, plane, disk, this::followed);
-        this.conditions = new ConditionMonitor(worker.leases()::now, () -> current.ifPresent(AgentSession::speak));
+        this.applier = new DesiredStateApplier(worker, reporter, plane, disk, this::revisionApplied);
+        this.conditions = new ConditionMonitor(worker.leases()::now, () -> current.ifPresent(AgentSession::wakeSender));
         this.clock = new ClockCheck(InstantSource.system(), worker.leases()::now);
         conditions.watch(NodeCondition.Kind.CLOCK, clock);
         conditions.watch(NodeCondition.Kind.ENGINE, this::engineProblem);
@@ -154,15 +154,15 @@ public final class Agent implements AutoCloseable {
      */
     public void start() throws IOException {
         var kept = disk.read(settings.owner().node());
-        reporter.onNews(this::newsOfTasks);
+        reporter.onChange(this::taskStatusChanged);
         worker.onEngineChange(redescribe::raise);
         kept.ifPresent(last -> {
-            known = last.picture().revision();
-            worker.resume(last.picture(), last.statuses());
-            follower.resume(last.picture());
+            known = last.nodeState().revision();
+            worker.resume(last.nodeState(), last.statuses());
+            applier.resume(last.nodeState());
         });
         worker.start();
-        follower.start();
+        applier.start();
         images.ifPresent(LoadedImages::start);
         cleanup.ifPresent(ImageCleanup::start);
         conditions.start();
@@ -182,7 +182,7 @@ public final class Agent implements AutoCloseable {
 
     /** The transit network according to the latest desired state; empty on a node without a data path. */
     public Optional<Transit> transit() {
-        return description.flatMap(Node.Description::dataPath).flatMap(_ -> follower.transit());
+        return description.flatMap(Node.Description::dataPath).flatMap(_ -> applier.transit());
     }
 
     /** The node description is renewed whenever the engine's event stream breaks or returns, and periodically. */
@@ -194,8 +194,8 @@ public final class Agent implements AutoCloseable {
     }
 
     /** The revision last applied to the node's DNS and load balancing. */
-    public Revision followedRevision() {
-        return followed;
+    public Revision appliedRevision() {
+        return applied;
     }
 
     /** Whether the agent has a session with a manager. */
@@ -204,8 +204,8 @@ public final class Agent implements AutoCloseable {
     }
 
     /** The time taken to apply each new revision to DNS and load balancing. */
-    public DurationHistogram.Counted followTimes() {
-        return follower.times();
+    public DurationHistogram.Counted applyTimes() {
+        return applier.times();
     }
 
     /** Reports that the node trusts the root certificate with this digest and has a certificate that chains to it. */
@@ -227,14 +227,14 @@ public final class Agent implements AutoCloseable {
         }
     }
 
-    private void newsOfTasks() {
-        follower.statusChanged();
-        current.ifPresent(AgentSession::speak);
+    private void taskStatusChanged() {
+        applier.statusChanged();
+        current.ifPresent(AgentSession::wakeSender);
     }
 
-    private void followed(Revision revision) {
-        followed = revision;
-        current.ifPresent(session -> session.followed(revision));
+    private void revisionApplied(Revision revision) {
+        applied = revision;
+        current.ifPresent(session -> session.revisionApplied(revision));
     }
 
     private void keepDescribing() {
@@ -256,12 +256,12 @@ public final class Agent implements AutoCloseable {
         var pauses = new RetryBackoff(AgentLimits.RECONNECT_FIRST, AgentLimits.RECONNECT_LONGEST);
         try {
             while (!closed) {
-                var trouble = session(pauses);
+                var problem = session(pauses);
                 if (closed) {
                     return;
                 }
                 if (pauses.tries() == 0) {
-                    LOG.warn("no session with a manager: {}; the node keeps its last desired state", trouble);
+                    LOG.warn("no session with a manager: {}; the node keeps its last desired state", problem);
                 }
                 TimeUnit.NANOSECONDS.sleep(jittered(pauses.next()).toNanos());
             }
@@ -278,25 +278,25 @@ public final class Agent implements AutoCloseable {
                     open,
                     worker,
                     reporter,
-                    follower,
+                    applier,
                     clients,
-                    new PendingProbeResults(ways, host),
+                    new PendingProbeResults(prober, host),
                     conditions,
                     clock);
             session.hello(
                     settings.incarnation(),
                     settings.address(),
                     description(),
-                    followed.compareTo(known) > 0 ? followed : known);
+                    applied.compareTo(known) > 0 ? applied : known);
             current = Optional.of(session);
             // Also send anything that changed since the Hello message.
-            session.followed(followed);
+            session.revisionApplied(applied);
             session.described(description());
             session.run(pauses::reset);
             return "the manager closed the session";
         } catch (LinkBroken broken) {
             // Ignore a removal reported by an outdated manager: the node may have rejoined since.
-            if (broken.removal().filter(follower::mayFollow).isPresent()) {
+            if (broken.removal().filter(applier::mayApply).isPresent()) {
                 onRemoved.run();
             }
             return String.valueOf(broken.getMessage());
@@ -334,8 +334,8 @@ public final class Agent implements AutoCloseable {
         sessions.interrupt();
         descriptions.interrupt();
         conditions.close();
-        follower.close();
-        ways.close();
+        applier.close();
+        prober.close();
         clients.close();
         images.ifPresent(LoadedImages::close);
         files.ifPresent(DownloadedFiles::close);

@@ -59,19 +59,19 @@ final class AgentSession {
     private final ManagerLink.Session session;
     private final Worker worker;
     private final Reporter reporter;
-    private final DesiredStateApplier follower;
+    private final DesiredStateApplier applier;
     private final ClientRequests clients;
     private final PendingProbeResults probes;
     private final ConditionMonitor conditions;
     private final ClockCheck clock;
-    private final WakeSignal news = new WakeSignal();
+    private final WakeSignal wakeUp = new WakeSignal();
     private final CountDownLatch over = new CountDownLatch(1);
-    private Optional<Revision> followed = Optional.empty();
+    private Optional<Revision> applied = Optional.empty();
     private Optional<Node.Description> description = Optional.empty();
     private Optional<Duration> goodbye = Optional.empty();
     private Optional<String> certified = Optional.empty();
-    private Optional<NodePicture> picture = Optional.empty();
-    private Revision told = Revision.ZERO;
+    private Optional<NodePicture> nodeState = Optional.empty();
+    private Revision sentRevision = Revision.ZERO;
     private Optional<Node.Description> described = Optional.empty();
     private Optional<ConditionReport> reportedConditions = Optional.empty();
     private long sequence;
@@ -89,7 +89,7 @@ final class AgentSession {
 
     private final ContentAssembler arriving = new ContentAssembler();
 
-    private Runnable onFollowed = () -> {};
+    private Runnable onApplied = () -> {};
 
     private long beat;
     private Optional<Long> beatAt = Optional.empty();
@@ -99,7 +99,7 @@ final class AgentSession {
             ManagerLink.Session session,
             Worker worker,
             Reporter reporter,
-            DesiredStateApplier follower,
+            DesiredStateApplier applier,
             ClientRequests clients,
             PendingProbeResults probes,
             ConditionMonitor conditions,
@@ -108,7 +108,7 @@ final class AgentSession {
         this.session = session;
         this.worker = worker;
         this.reporter = reporter;
-        this.follower = follower;
+        this.applier = applier;
         this.clients = clients;
         this.probes = probes;
         this.conditions = conditions;
@@ -129,29 +129,29 @@ final class AgentSession {
                         .setAddress(address)
                         .setTakesPieces(true)
                         .setTakesCommands(true)
-                        .setTakesHostQuestions(true))
+                        .setAcceptsHostQueries(true))
                 .build());
     }
 
-    synchronized void followed(Revision revision) {
-        followed = Optional.of(revision);
-        news.raise();
+    synchronized void revisionApplied(Revision revision) {
+        applied = Optional.of(revision);
+        wakeUp.raise();
     }
 
     synchronized void described(Node.Description node) {
         description = Optional.of(node);
-        news.raise();
+        wakeUp.raise();
     }
 
     /** Reports that the node trusts this root certificate and has a certificate that chains to it. */
     synchronized void certified(String root) {
         certified = Optional.of(root);
-        news.raise();
+        wakeUp.raise();
     }
 
     /** Wakes the sender thread. */
-    void speak() {
-        news.raise();
+    void wakeSender() {
+        wakeUp.raise();
     }
 
     /** Tells the manager that the daemon is stopping, and waits briefly for the session to end. */
@@ -159,7 +159,7 @@ final class AgentSession {
         synchronized (this) {
             goodbye = Optional.of(back);
         }
-        news.raise();
+        wakeUp.raise();
         try {
             var _ = over.await(AgentLimits.GOODBYE_WAIT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException _) {
@@ -178,15 +178,15 @@ final class AgentSession {
         }
         welcome(first.get().getWelcome());
         worker.absence().over(heartbeat);
-        onFollowed = onWelcome;
+        onApplied = onWelcome;
         reporter.startOver();
-        var speaker = Thread.ofVirtual().name("session-speaker").start(this::say);
+        var sender = Thread.ofVirtual().name("session-speaker").start(this::sendLoop);
         try {
             for (var message = session.receive(); message.isPresent(); message = session.receive()) {
-                hear(message.get());
+                receive(message.get());
             }
         } finally {
-            speaker.interrupt();
+            sender.interrupt();
             over.countDown();
         }
     }
@@ -196,7 +196,7 @@ final class AgentSession {
             throw new LinkBroken("the manager belongs to cluster " + welcome.getClusterId()
                     + ", but this node belongs to cluster " + owner.cluster());
         }
-        goBy(welcome.getHeartbeatMillis());
+        setHeartbeatInterval(welcome.getHeartbeatMillis());
         if (welcome.getNow() > 0) {
             ClockSkew.between(greetedAt, Instant.EPOCH.plusNanos(welcome.getNow()), Instant.now())
                     .warning()
@@ -204,38 +204,39 @@ final class AgentSession {
         }
     }
 
-    private void goBy(long heartbeatMillis) {
+    private void setHeartbeatInterval(long heartbeatMillis) {
         var next = Duration.ofMillis(heartbeatMillis);
         if (heartbeatMillis > 0 && !next.equals(heartbeat)) {
             heartbeat = next;
-            news.raise();
+            wakeUp.raise();
         }
     }
 
-    private void hear(ManagerMessage message) throws LinkBroken {
-        worker.absence().heard();
+    private void receive(ManagerMessage message) throws LinkBroken {
+        worker.absence().messageReceived();
         switch (message.getKindCase()) {
             case ASSIGNMENTS -> take(message.getAssignments());
             case PIECE -> take(message.getPiece());
             case ACCEPTED -> {
                 reporter.accepted(message.getAccepted().getSequence());
-                news.raise();
+                wakeUp.raise();
             }
             case LOGS, CANCEL_LOGS, COMMAND -> clients.take(message);
-            case PROBE, HOST_QUESTION -> probes.ask(message, news::raise);
+            case PROBE, HOST_QUERY -> probes.start(message, wakeUp::raise);
             case HEARTBEAT -> {
                 acknowledged(message.getHeartbeat().getNumber());
                 if (message.getHeartbeat().getNow() > 0) {
-                    clock.heard(Instant.EPOCH.plusNanos(message.getHeartbeat().getNow()));
+                    clock.recordLeaderTime(
+                            Instant.EPOCH.plusNanos(message.getHeartbeat().getNow()));
                 }
             }
-            case STANDING -> {
-                goBy(message.getStanding().getHeartbeatMillis());
-                write(message.getStanding().getFormats());
+            case MEMBERSHIP -> {
+                setHeartbeatInterval(message.getMembership().getHeartbeatMillis());
+                write(message.getMembership().getFormats());
                 worker.limitDiskUse(
-                        message.getStanding().getRotatesLogs(),
-                        message.getStanding().getCleansImages());
-                session.told(message.getStanding());
+                        message.getMembership().getRotatesLogs(),
+                        message.getMembership().getCleansImages());
+                session.membershipReceived(message.getMembership());
             }
             case WELCOME, KIND_NOT_SET -> throw new LinkBroken("the manager sent an unexpected message");
         }
@@ -251,7 +252,7 @@ final class AgentSession {
             described = Optional.empty();
         }
         reporter.startOver();
-        news.raise();
+        wakeUp.raise();
     }
 
     private void send(AgentMessage message) throws LinkBroken, InterruptedException {
@@ -267,18 +268,18 @@ final class AgentSession {
     }
 
     private void take(Assignments message) throws LinkBroken {
-        boolean follows = message.getSequence() == sequence + 1;
-        if (!message.getComplete() && (picture.isEmpty() || !follows)) {
+        boolean inOrder = message.getSequence() == sequence + 1;
+        if (!message.getComplete() && (nodeState.isEmpty() || !inOrder)) {
             throw new LinkBroken("received assignments out of order: " + message.getSequence() + " after " + sequence);
         }
-        if (!follower.mayFollow(message.getPrecedence())) {
+        if (!applier.mayApply(message.getPrecedence())) {
             session.outdated();
             throw new LinkBroken("the manager's state (revision " + message.getRevision()
                     + ") is older than the state this node has applied: the cluster was recovered without that "
                     + "manager, or its data directory is outdated");
         }
-        onFollowed.run();
-        onFollowed = () -> {};
+        onApplied.run();
+        onApplied = () -> {};
         sequence = message.getSequence();
         try {
             var contents = new TreeMap<ContentKey, Bytes>();
@@ -287,15 +288,15 @@ final class AgentSession {
                         DesiredNodeStateCodec.key(content.getKind(), content.getId()),
                         Bytes.of(content.getContent().toByteArray()));
             }
-            var next = DesiredNodeStateCodec.fromMessage(message, owner.node(), picture);
+            var next = DesiredNodeStateCodec.fromMessage(message, owner.node(), nodeState);
             if (message.getComplete() || message.getLoginsChanged()) {
                 worker.logIn(RegistryCredentialCache.read(message.getLoginsList()));
             }
-            picture = Optional.of(next);
-            worker.follow(next, contents, message.getComplete());
-            follower.follow(next);
+            nodeState = Optional.of(next);
+            worker.apply(next, contents, message.getComplete());
+            applier.apply(next);
             if (worker.leased()) {
-                news.raise();
+                wakeUp.raise();
             }
         } catch (DecodeException damaged) {
             throw new LinkBroken("cannot decode assignments: " + damaged.getMessage(), damaged);
@@ -306,26 +307,26 @@ final class AgentSession {
         try {
             var key = DesiredNodeStateCodec.key(piece.getKind(), piece.getId());
             var whole = arriving.add(key, piece);
-            if (whole.isPresent() && picture.isPresent()) {
-                worker.follow(picture.get(), Map.of(key, whole.get()), false);
+            if (whole.isPresent() && nodeState.isPresent()) {
+                worker.apply(nodeState.get(), Map.of(key, whole.get()), false);
             }
         } catch (DecodeException damaged) {
             throw new LinkBroken("cannot decode a secret or config: " + damaged.getMessage(), damaged);
         }
     }
 
-    private void say() {
+    private void sendLoop() {
         try {
             while (true) {
-                news.await(heartbeat);
-                boolean spoke = sayNews();
+                wakeUp.await(heartbeat);
+                boolean sent = sendPending();
                 if (isGoodbye()) {
                     // The manager closes the session after the Goodbye. Closing it here would discard messages in
                     // flight.
                     session.finish();
                     return;
                 }
-                if (!spoke) {
+                if (!sent) {
                     send(AgentMessage.newBuilder()
                             .setHeartbeat(Heartbeat.getDefaultInstance())
                             .build());
@@ -344,16 +345,16 @@ final class AgentSession {
     }
 
     /** Sends all pending messages and returns whether there were any. */
-    private boolean sayNews() throws LinkBroken, InterruptedException {
-        boolean spoke = false;
+    private boolean sendPending() throws LinkBroken, InterruptedException {
+        boolean sent = false;
         for (var message = next(); message.isPresent(); message = next()) {
             send(message.get());
-            spoke = true;
+            sent = true;
             if (message.get().hasGoodbye()) {
                 return true;
             }
         }
-        return spoke;
+        return sent;
     }
 
     /** Returns the most urgent pending message. */
@@ -363,7 +364,7 @@ final class AgentSession {
             return Optional.of(message.setHeartbeat(beat()).build());
         }
         if (System.nanoTime() - reportedAt > AgentLimits.REPORT_RESEND.toNanos()) {
-            reporter.unanswered(reported);
+            reporter.unacknowledged(reported);
         }
         var batch = reporter.next();
         if (batch.isPresent()) {
@@ -373,13 +374,13 @@ final class AgentSession {
             batch.get().reports().forEach((key, status) -> reports.addReports(LocalState.report(key, status)));
             return Optional.of(message.setReports(reports).build());
         }
-        if (followed.isPresent() && followed.get().compareTo(told) > 0) {
-            told = followed.get();
-            return Optional.of(message.setApplied(AppliedRevision.newBuilder().setRevision(told.value()))
+        if (applied.isPresent() && applied.get().compareTo(sentRevision) > 0) {
+            sentRevision = applied.get();
+            return Optional.of(message.setApplied(AppliedRevision.newBuilder().setRevision(sentRevision.value()))
                     .build());
         }
         // Added here because whatever blocks the node may also block the thread that describes it.
-        var current = description.map(known -> known.withSyncError(follower.syncError()));
+        var current = description.map(known -> known.withSyncError(applier.syncError()));
         var checked =
                 formats < NodeCondition.FORMAT ? Optional.<ConditionReport>empty() : Optional.of(conditions.report());
         if (current.isPresent() && !(current.equals(described) && checked.equals(reportedConditions))) {
@@ -395,9 +396,9 @@ final class AgentSession {
             return Optional.of(
                     message.setCertified(Certified.newBuilder().setRoot(root)).build());
         }
-        var answer = probes.next();
-        if (answer.isPresent()) {
-            return answer;
+        var response = probes.next();
+        if (response.isPresent()) {
+            return response;
         }
         return goodbye.map(back -> message.setGoodbye(Goodbye.newBuilder().setBackWithinSeconds(back.toSeconds()))
                 .build());
@@ -412,7 +413,7 @@ final class AgentSession {
         beatAt = Optional.of(System.nanoTime());
         beat++;
         beats.put(beat, worker.leases().now());
-        if (beats.size() > AgentLimits.BEATS_UNANSWERED) {
+        if (beats.size() > AgentLimits.UNACKNOWLEDGED_HEARTBEATS) {
             beats.pollFirstEntry();
         }
         return Heartbeat.newBuilder().setNumber(beat);

@@ -17,11 +17,11 @@ public interface DataPlane {
      *
      * @throws IOException if a resource such as a port is unavailable; everything else is still applied
      */
-    void follow(NodePicture picture) throws IOException, InterruptedException;
+    void apply(NodePicture nodeState) throws IOException, InterruptedException;
 
     /** Applies the state saved on disk, until a manager sends the current state. */
     default void resume(NodePicture kept) throws IOException, InterruptedException {
-        follow(kept);
+        apply(kept);
     }
 
     /**
@@ -36,7 +36,7 @@ public interface DataPlane {
      *
      * @param other the other node's address on the transit network
      */
-    default Optional<Boolean> encryptedWay(Ipv4Address other) {
+    default Optional<Boolean> respondsEncrypted(Ipv4Address other) {
         return Optional.empty();
     }
 

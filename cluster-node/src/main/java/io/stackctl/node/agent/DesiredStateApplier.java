@@ -39,13 +39,13 @@ final class DesiredStateApplier implements AutoCloseable {
     private final Reporter reporter;
     private final DataPlane plane;
     private final LocalState disk;
-    private final Consumer<Revision> onFollowed;
-    private final WakeSignal news = new WakeSignal();
-    private final DurationHistogram follows = new DurationHistogram();
+    private final Consumer<Revision> onApplied;
+    private final WakeSignal wakeUp = new WakeSignal();
+    private final DurationHistogram applyTimes = new DurationHistogram();
     private final SyncStatus sync;
     private final Thread thread;
     private volatile Optional<PendingState> latest = Optional.empty();
-    private Optional<NodePicture> keptPicture = Optional.empty();
+    private Optional<NodePicture> savedState = Optional.empty();
     private Map<TaskKey, Status> keptStatuses = Map.of();
     private long keptAt;
     private boolean keepFailed;
@@ -54,15 +54,15 @@ final class DesiredStateApplier implements AutoCloseable {
     private final AtomicBoolean networkLost = new AtomicBoolean();
 
     /** {@code kept} means that the state was read from disk and no manager has confirmed it yet. */
-    private record PendingState(NodePicture picture, boolean kept) {}
+    private record PendingState(NodePicture nodeState, boolean kept) {}
 
     DesiredStateApplier(
-            Worker worker, Reporter reporter, DataPlane plane, LocalState disk, Consumer<Revision> onFollowed) {
+            Worker worker, Reporter reporter, DataPlane plane, LocalState disk, Consumer<Revision> onApplied) {
         this.worker = worker;
         this.reporter = reporter;
         this.plane = plane;
         this.disk = disk;
-        this.onFollowed = onFollowed;
+        this.onApplied = onApplied;
         this.sync = new SyncStatus(worker.leases()::now);
         this.thread = Thread.ofVirtual().name("follower").unstarted(this::run);
     }
@@ -70,34 +70,34 @@ final class DesiredStateApplier implements AutoCloseable {
     void start() {
         worker.onNetworkLoss(() -> {
             networkLost.set(true);
-            news.raise();
+            wakeUp.raise();
         });
         thread.start();
     }
 
     /** The time taken to apply each new desired node state. */
     DurationHistogram.Counted times() {
-        return follows.counted();
+        return applyTimes.counted();
     }
 
     /** Returns whether this precedence is at least that of every state applied so far, including before a restart. */
-    boolean mayFollow(long precedence) {
+    boolean mayApply(long precedence) {
         return disk.advance(precedence);
     }
 
-    void follow(NodePicture picture) {
-        latest = Optional.of(new PendingState(picture, false));
-        news.raise();
+    void apply(NodePicture nodeState) {
+        latest = Optional.of(new PendingState(nodeState, false));
+        wakeUp.raise();
     }
 
     /** Applies the saved state until a manager is reachable. */
     void resume(NodePicture kept) {
         latest = Optional.of(new PendingState(kept, true));
-        news.raise();
+        wakeUp.raise();
     }
 
     Optional<Transit> transit() {
-        return latest.flatMap(state -> state.picture().transit());
+        return latest.flatMap(state -> state.nodeState().transit());
     }
 
     /** Why the latest desired state is not applied; empty if it is, or has been pending only briefly. */
@@ -107,36 +107,36 @@ final class DesiredStateApplier implements AutoCloseable {
 
     /** Signals that a task status changed and must be saved with the desired node state. */
     void statusChanged() {
-        news.raise();
+        wakeUp.raise();
     }
 
     private void run() {
-        var followed = Optional.<PendingState>empty();
+        var applied = Optional.<PendingState>empty();
         var pauses = new RetryBackoff(Limits.ENGINE_RETRY_FIRST, Limits.ENGINE_RETRY_LONGEST);
         var wait = IDLE;
         try {
             while (true) {
                 await(wait);
-                var told = latest;
-                if (told.isEmpty()) {
+                var pending = latest;
+                if (pending.isEmpty()) {
                     continue;
                 }
-                var picture = told.get().picture();
+                var nodeState = pending.get().nodeState();
                 // Saving and applying are independent. The revision is confirmed once both are done.
-                var keeping = CompletableFuture.supplyAsync(() -> keep(picture), Thread::startVirtualThread);
+                var keeping = CompletableFuture.supplyAsync(() -> keep(nodeState), Thread::startVirtualThread);
                 if (networkLost.getAndSet(false)) {
-                    followed = Optional.empty();
+                    applied = Optional.empty();
                 }
-                boolean served = told.equals(followed);
+                boolean served = pending.equals(applied);
                 try {
-                    served = served || serve(told.get(), pauses, keeping);
+                    served = served || serve(pending.get(), pauses, keeping);
                 } finally {
                     sync.begin(SyncStatus.Step.DISK);
                     wait = keeping.join() ? IDLE : AgentLimits.KEEP_STATUSES_EVERY;
                     sync.idle();
                 }
                 if (served) {
-                    followed = told;
+                    applied = pending;
                     pauses.reset();
                 } else {
                     wait = pauses.next();
@@ -150,10 +150,10 @@ final class DesiredStateApplier implements AutoCloseable {
     /** Waits for a signal, and compacts the saved state if the node stays idle. */
     private void await(Duration atMost) throws InterruptedException {
         if (!atMost.equals(IDLE)) {
-            news.await(atMost);
-        } else if (!news.await(AgentLimits.KEEP_WHOLE_AFTER)) {
+            wakeUp.await(atMost);
+        } else if (!wakeUp.await(AgentLimits.KEEP_WHOLE_AFTER)) {
             disk.tryToCompact();
-            news.await(IDLE);
+            wakeUp.await(IDLE);
         }
     }
 
@@ -161,19 +161,19 @@ final class DesiredStateApplier implements AutoCloseable {
      * Saves a new desired state immediately. Statuses arrive in bursts, so their writes are batched. Returns false if
      * data remains to be written.
      */
-    private boolean keep(NodePicture picture) {
+    private boolean keep(NodePicture nodeState) {
         var statuses = reporter.statuses();
-        boolean newPicture = !picture.equals(keptPicture.orElse(null));
-        if (!newPicture && statuses.equals(keptStatuses)) {
+        boolean stateChanged = !nodeState.equals(savedState.orElse(null));
+        if (!stateChanged && statuses.equals(keptStatuses)) {
             return true;
         }
-        if (!newPicture && System.nanoTime() - keptAt < AgentLimits.KEEP_STATUSES_EVERY.toNanos()) {
+        if (!stateChanged && System.nanoTime() - keptAt < AgentLimits.KEEP_STATUSES_EVERY.toNanos()) {
             return false;
         }
         keptAt = System.nanoTime();
         try {
-            disk.write(picture, statuses);
-            keptPicture = Optional.of(picture);
+            disk.write(nodeState, statuses);
+            savedState = Optional.of(nodeState);
             keptStatuses = statuses;
             keepFailed = false;
             return true;
@@ -190,41 +190,41 @@ final class DesiredStateApplier implements AutoCloseable {
      * Returns false if a retry is needed. Failing to create a bridge does not delay confirming the revision, because no
      * container can be on that bridge yet. Its DNS server starts once the bridge exists.
      */
-    private boolean serve(PendingState told, RetryBackoff pauses, CompletableFuture<Boolean> keeping)
+    private boolean serve(PendingState pending, RetryBackoff pauses, CompletableFuture<Boolean> keeping)
             throws InterruptedException {
-        var picture = told.picture();
-        var trouble = Optional.<String>empty();
+        var nodeState = pending.nodeState();
+        var problem = Optional.<String>empty();
         try {
             sync.begin(SyncStatus.Step.ENGINE);
             worker.ensureNetworks();
         } catch (RuntimeFailure failure) {
-            trouble = Optional.of(failure.text());
+            problem = Optional.of(failure.text());
         }
         try {
             sync.begin(SyncStatus.Step.KERNEL);
-            long begun = System.nanoTime();
-            if (told.kept()) {
-                plane.resume(picture);
+            long startedAt = System.nanoTime();
+            if (pending.kept()) {
+                plane.resume(nodeState);
             } else {
-                plane.follow(picture);
+                plane.apply(nodeState);
             }
-            worker.served(picture);
-            follows.since(begun);
+            worker.served(nodeState);
+            applyTimes.since(startedAt);
             sync.applied();
             sync.begin(SyncStatus.Step.DISK);
             var _ = keeping.join();
-            onFollowed.accept(picture.revision());
+            onApplied.accept(nodeState.revision());
         } catch (IOException failure) {
-            trouble = Optional.of(failure.toString());
+            problem = Optional.of(failure.toString());
             sync.failed(Objects.requireNonNullElse(failure.getMessage(), failure.toString()));
         }
-        if (trouble.isPresent() && pauses.tries() == 0) {
+        if (problem.isPresent() && pauses.tries() == 0) {
             LOG.warn(
                     "DNS and load balancer updates for revision {} are not applied yet: {}",
-                    picture.revision(),
-                    trouble.get());
+                    nodeState.revision(),
+                    problem.get());
         }
-        return trouble.isEmpty();
+        return problem.isEmpty();
     }
 
     /** After this returns, nothing more is written to disk. */

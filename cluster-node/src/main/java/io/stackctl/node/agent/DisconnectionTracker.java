@@ -15,7 +15,7 @@ public final class DisconnectionTracker {
     private static final int HEARTBEATS = Limits.HEARTBEATS_OF_DOWN_TIME - Limits.HEARTBEATS_MISSED;
 
     private final Supplier<Duration> clock;
-    private Optional<Duration> heard = Optional.empty();
+    private Optional<Duration> lastContact = Optional.empty();
     private boolean mattered;
 
     /** {@code clock} must keep running while the host is suspended. */
@@ -24,22 +24,23 @@ public final class DisconnectionTracker {
     }
 
     /** Records a message from a manager. */
-    synchronized void heard() {
-        heard = Optional.of(clock.get());
+    synchronized void messageReceived() {
+        lastContact = Optional.of(clock.get());
     }
 
     /** Records the start of a session with the given heartbeat interval. */
     public synchronized void over(Duration heartbeat) {
         var least = heartbeat.multipliedBy(HEARTBEATS);
-        mattered |=
-                heard.map(last -> clock.get().minus(last).compareTo(least) > 0).orElse(true);
-        heard();
+        mattered |= lastContact
+                .map(last -> clock.get().minus(last).compareTo(least) > 0)
+                .orElse(true);
+        messageReceived();
     }
 
     /** Returns whether the managers may have marked the node down since the last call. */
     public synchronized boolean mattered() {
-        boolean answer = mattered;
+        boolean result = mattered;
         mattered = false;
-        return answer;
+        return result;
     }
 }

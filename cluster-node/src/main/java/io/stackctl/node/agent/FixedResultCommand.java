@@ -19,9 +19,9 @@ final class FixedResultCommand implements ContainerCommand {
 
     @Override
     public Optional<Output> next() {
-        var told = text;
+        var output = text;
         text = Optional.empty();
-        return told;
+        return output;
     }
 
     @Override

@@ -13,7 +13,7 @@ import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.DesiredNodeStateCodec;
 import io.stackctl.wire.StatusCodec;
 import io.stackctl.wire.proto.Assignments;
-import io.stackctl.wire.proto.KeptPicture;
+import io.stackctl.wire.proto.SavedNodeState;
 import io.stackctl.wire.proto.TaskReport;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -70,7 +70,7 @@ public final class LocalState {
     }
 
     /** The saved state. */
-    public record SavedState(NodePicture picture, SortedMap<TaskKey, Status> statuses) {}
+    public record SavedState(NodePicture nodeState, SortedMap<TaskKey, Status> statuses) {}
 
     /**
      * Reads the state saved by an earlier run of the daemon; empty if there is none.
@@ -87,12 +87,12 @@ public final class LocalState {
         var whole = Files.readAllBytes(file);
         try {
             var statuses = new TreeMap<TaskKey, Status>();
-            var picture = apply(whole, node, Optional.empty(), statuses);
+            var nodeState = apply(whole, node, Optional.empty(), statuses);
             var entries = changes.entriesFor(whole);
             for (var change : entries) {
-                picture = apply(change, node, Optional.of(picture), statuses);
+                nodeState = apply(change, node, Optional.of(nodeState), statuses);
             }
-            latest = Optional.of(new SavedState(picture, Collections.unmodifiableSortedMap(statuses)));
+            latest = Optional.of(new SavedState(nodeState, Collections.unmodifiableSortedMap(statuses)));
             appendable = false;
             compact = entries.isEmpty();
             return latest;
@@ -106,7 +106,7 @@ public final class LocalState {
      */
     private NodePicture apply(byte[] bytes, NodeId node, Optional<NodePicture> before, Map<TaskKey, Status> statuses)
             throws IOException, DecodeException {
-        var kept = KeptPicture.parseFrom(bytes);
+        var kept = SavedNodeState.parseFrom(bytes);
         if (kept.getFormat() > FORMAT) {
             throw new IOException(file + " was written by a newer version of stackctl: upgrade this node");
         }
@@ -120,9 +120,9 @@ public final class LocalState {
                 statuses.remove(key(report));
             }
         }
-        precedence =
-                Math.max(kept.getPicture().getPrecedence(), kept.getPicture().getRevision());
-        return DesiredNodeStateCodec.fromMessage(kept.getPicture(), node, before);
+        precedence = Math.max(
+                kept.getAssignments().getPrecedence(), kept.getAssignments().getRevision());
+        return DesiredNodeStateCodec.fromMessage(kept.getAssignments(), node, before);
     }
 
     /**
@@ -155,8 +155,8 @@ public final class LocalState {
      * Replaces the saved state. The new state survives a killed daemon. After a power failure, the host may have a
      * consistent state up to 30 seconds older; the managers send the rest when the node reconnects.
      */
-    public synchronized void write(NodePicture picture, Map<TaskKey, Status> statuses) throws IOException {
-        var next = new SavedState(picture, new TreeMap<>(statuses));
+    public synchronized void write(NodePicture nodeState, Map<TaskKey, Status> statuses) throws IOException {
+        var next = new SavedState(nodeState, new TreeMap<>(statuses));
         boolean room = journal.entries() < AgentLimits.JOURNAL_ENTRIES && journal.bytes() < AgentLimits.JOURNAL_BYTES;
         var change = latest.filter(_ -> appendable && room).flatMap(before -> change(before, next));
         latest = Optional.of(next);
@@ -193,16 +193,16 @@ public final class LocalState {
      * Returns the journal entry, or empty if no delta yields the new state. That happens when an older manager takes
      * over and sends fewer fields in a different order.
      */
-    private Optional<KeptPicture> change(SavedState before, SavedState after) {
-        var picture = after.picture();
-        var delta = PictureDelta.inDetail(before.picture(), picture);
-        if (!delta.appliedTo(before.picture(), picture.revision()).equals(picture)) {
+    private Optional<SavedNodeState> change(SavedState before, SavedState after) {
+        var nodeState = after.nodeState();
+        var delta = PictureDelta.inDetail(before.nodeState(), nodeState);
+        if (!delta.appliedTo(before.nodeState(), nodeState.revision()).equals(nodeState)) {
             return Optional.empty();
         }
         var change = message(
-                picture.node(),
+                nodeState.node(),
                 DesiredNodeStateCodec.toMessage(delta)
-                        .setRevision(picture.revision().value()));
+                        .setRevision(nodeState.revision().value()));
         after.statuses().forEach((key, status) -> {
             if (!status.equals(before.statuses().get(key))) {
                 change.addReports(report(key, status));
@@ -214,15 +214,15 @@ public final class LocalState {
         return Optional.of(change.build());
     }
 
-    private KeptPicture.Builder message(NodeId node, Assignments.Builder picture) {
-        return KeptPicture.newBuilder()
+    private SavedNodeState.Builder message(NodeId node, Assignments.Builder assignments) {
+        return SavedNodeState.newBuilder()
                 .setFormat(FORMAT)
                 .setNodeId(node.value())
-                .setPicture(picture.setPrecedence(precedence));
+                .setAssignments(assignments.setPrecedence(precedence));
     }
 
     private void writeWhole(SavedState all) throws IOException {
-        var kept = message(all.picture().node(), DesiredNodeStateCodec.toMessage(all.picture()));
+        var kept = message(all.nodeState().node(), DesiredNodeStateCodec.toMessage(all.nodeState()));
         all.statuses().forEach((key, status) -> kept.addReports(report(key, status)));
         var whole = kept.build().toByteArray();
         Files.createDirectories(file.toAbsolutePath().resolveSibling("."));

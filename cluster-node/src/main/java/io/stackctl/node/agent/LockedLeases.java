@@ -41,7 +41,7 @@ public final class LockedLeases implements AutoCloseable {
         this.clock = clock;
         this.kept = kept;
         this.statuses = new TreeMap<>(kept.statuses());
-        kept.picture().tasks().forEach((key, task) -> {
+        kept.nodeState().tasks().forEach((key, task) -> {
             if (task.spec().pace().lease().isPresent()) {
                 tasks.put(key, task);
             }
@@ -82,7 +82,7 @@ public final class LockedLeases implements AutoCloseable {
         var before = Optional.ofNullable(statuses.get(task)).orElseGet(() -> Status.of(Phase.RUNNING, now, "started"));
         statuses.put(task, Statuses.leaseOver(before, Optional.empty(), now));
         try {
-            disk.write(kept.picture(), statuses);
+            disk.write(kept.nodeState(), statuses);
         } catch (IOException failure) {
             LOG.warn("cannot save to disk that task {} was stopped: {}", task.task(), failure.toString());
         }

@@ -46,13 +46,13 @@ final class NodeDescriber {
     }
 
     Node.Description describe() {
-        var way = path.get().map(found -> found.withIpv6(runtime.ipv6Obstacle()));
-        return machine()
+        var dataPath = path.get().map(found -> found.withIpv6(runtime.ipv6Obstacle()));
+        return describeHost()
                 .withHeap(Runtime.getRuntime().maxMemory())
-                .with(way)
+                .with(dataPath)
                 // The firewall that protects the overlay data path also routes virtual IPs.
-                .withServiceAddresses(way.isPresent())
-                .with(surroundings())
+                .withServiceAddresses(dataPath.isPresent())
+                .with(hostNetworks())
                 .withAttached(attached());
     }
 
@@ -76,7 +76,7 @@ final class NodeDescriber {
      * Keeps the last result while the engine is unreachable, because the cluster's bridges would be mistaken for host
      * networks.
      */
-    private HostNetworks surroundings() {
+    private HostNetworks hostNetworks() {
         try {
             var own = Set.copyOf(runtime.networks());
             var found = new HostNetworkScanner(ROOT)
@@ -93,7 +93,7 @@ final class NodeDescriber {
         return networks;
     }
 
-    private Node.Description machine() {
+    private Node.Description describeHost() {
         try {
             var engine = runtime.describe();
             return new Node.Description(

@@ -48,7 +48,7 @@ final class RunnerSignals implements EngineWatch.Listener {
     @Override
     public void imagesChanged() {
         images.renamed();
-        signal(runner -> StaleImageCheck.mayMove(runner.orders().assignment()));
+        signal(runner -> StaleImageCheck.mayMove(runner.instructions().assignment()));
     }
 
     @Override
@@ -62,6 +62,6 @@ final class RunnerSignals implements EngineWatch.Listener {
     }
 
     private void signal(Predicate<TaskRunner> concerned) {
-        runners.get().stream().filter(concerned).forEach(TaskRunner::look);
+        runners.get().stream().filter(concerned).forEach(TaskRunner::checkSoon);
     }
 }

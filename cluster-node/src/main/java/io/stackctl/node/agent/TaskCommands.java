@@ -90,7 +90,7 @@ final class TaskCommands {
             return;
         }
         try (command) {
-            converse(command, client);
+            relay(command, client);
         }
     }
 
@@ -106,9 +106,9 @@ final class TaskCommands {
         var container = runtime.uses(container(start));
         return switch (start.getUseCase()) {
             case ATTACH -> attach(container, start);
-            case LOOK ->
+            case STAT_PATH ->
                 container
-                        .look(start.getLook())
+                        .fileKind(start.getStatPath())
                         .map(kind -> new FixedResultCommand(0, kind.name().toLowerCase(Locale.ROOT)))
                         .orElseGet(() -> new FixedResultCommand(1, ""));
             case TAKE -> container.take(start.getTake());
@@ -134,7 +134,7 @@ final class TaskCommands {
                         new RuntimeFailure(Kind.NOT_FOUND, "task " + start.getTaskId() + " is no longer on this node"));
     }
 
-    private void converse(ContainerCommand command, CommandStream client) throws LinkBroken, InterruptedException {
+    private void relay(ContainerCommand command, CommandStream client) throws LinkBroken, InterruptedException {
         var over = new AtomicBoolean();
         var input = Thread.ofVirtual().name("command-input").start(() -> feed(command, client, over));
         try {

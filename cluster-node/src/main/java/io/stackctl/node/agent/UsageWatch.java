@@ -18,7 +18,7 @@ final class UsageWatch implements ContainerCommand {
     private final Worker worker;
     private final ContainerRuntime runtime;
     private final CountDownLatch closed = new CountDownLatch(1);
-    private boolean begun;
+    private boolean started;
 
     UsageWatch(Worker worker, ContainerRuntime runtime) {
         this.worker = worker;
@@ -28,28 +28,28 @@ final class UsageWatch implements ContainerCommand {
     @Override
     public Optional<Output> next() throws RuntimeFailure {
         try {
-            if (begun && closed.await(AgentLimits.USAGE_EVERY.toNanos(), TimeUnit.NANOSECONDS)) {
+            if (started && closed.await(AgentLimits.USAGE_EVERY.toNanos(), TimeUnit.NANOSECONDS)) {
                 return Optional.empty();
             }
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
             return Optional.empty();
         }
-        begun = true;
+        started = true;
         return Optional.of(new Output(false, Bytes.of(sample().toByteArray())));
     }
 
     /** Samples concurrently, because the engine may take a second per container. */
     private UsageMessage sample() throws RuntimeFailure {
         var message = UsageMessage.newBuilder();
-        var answers = new ConcurrentLinkedQueue<TaskUsageMessage>();
+        var responses = new ConcurrentLinkedQueue<TaskUsageMessage>();
         var silence = new ConcurrentLinkedQueue<RuntimeFailure>();
         try (var calls = Executors.newFixedThreadPool(
                 AgentLimits.USAGE_CALLS, Thread.ofVirtual().factory())) {
             worker.containers()
                     .forEach(container -> calls.execute(() -> {
                         try {
-                            answers.add(usage(container));
+                            responses.add(usage(container));
                         } catch (RuntimeFailure failure) {
                             // Other failures mean that the container does not exist yet or was removed.
                             if (failure.unreachable()) {
@@ -61,7 +61,7 @@ final class UsageWatch implements ContainerCommand {
         if (!silence.isEmpty()) {
             throw silence.element();
         }
-        message.addAllTasks(answers);
+        message.addAllTasks(responses);
         return message.setNanos(System.nanoTime()).build();
     }
 

@@ -11,7 +11,7 @@ import io.stackctl.node.agent.process.KernelProcesses;
 import io.stackctl.node.agent.process.Processes;
 import io.stackctl.node.agent.task.Contents;
 import io.stackctl.node.agent.task.EngineWatch;
-import io.stackctl.node.agent.task.Inbox.Orders;
+import io.stackctl.node.agent.task.Inbox.Instructions;
 import io.stackctl.node.agent.task.LocalRoutingTracker;
 import io.stackctl.node.agent.task.NamespaceOwners;
 import io.stackctl.node.agent.task.NetworkJoiner;
@@ -59,7 +59,7 @@ import java.util.TreeSet;
  * longer desired. Containers outlive the worker, and the next worker adopts them.
  */
 public final class Worker implements AutoCloseable {
-    private final TaskRunnerContext tools;
+    private final TaskRunnerContext context;
     private final Sweeper sweeper;
     private final RunnerSignals signals;
     private final EngineWatch watch;
@@ -109,7 +109,7 @@ public final class Worker implements AutoCloseable {
                 new RegistryCredentialCache(),
                 reporter,
                 leases,
-                new StaleTaskBarrier(AgentLimits.STALE_TASK_PATIENCE, () -> answers(runtime)),
+                new StaleTaskBarrier(AgentLimits.STALE_TASK_TIMEOUT, () -> engineResponds(runtime)),
                 new LocalRoutingTracker(),
                 new KernelProcesses(),
                 clock,
@@ -122,18 +122,18 @@ public final class Worker implements AutoCloseable {
     }
 
     UsedVolumes volumes() {
-        return tools.volumes();
+        return context.volumes();
     }
 
     Contents contents() {
-        return tools.contents();
+        return context.contents();
     }
 
     Images images() {
-        return tools.images();
+        return context.images();
     }
 
-    private static boolean answers(ContainerRuntime runtime) {
+    private static boolean engineResponds(ContainerRuntime runtime) {
         try {
             runtime.describe();
             return true;
@@ -142,17 +142,17 @@ public final class Worker implements AutoCloseable {
         }
     }
 
-    Worker(TaskRunnerContext tools) {
-        this.tools = tools;
-        this.absence = new DisconnectionTracker(tools.leases()::now);
-        this.sweeper = new Sweeper(tools, this::known);
-        this.signals = new RunnerSignals(this::look, this::runners, tools.images());
-        this.watch = new EngineWatch(tools, signals);
+    Worker(TaskRunnerContext context) {
+        this.context = context;
+        this.absence = new DisconnectionTracker(context.leases()::now);
+        this.sweeper = new Sweeper(context, this::known);
+        this.signals = new RunnerSignals(this::checkSoon, this::runners, context.images());
+        this.watch = new EngineWatch(context, signals);
         this.keeper = new LeaseKeeper(
-                tools.runtime(),
-                tools.leases(),
+                context.runtime(),
+                context.leases(),
                 this::leasedTasks,
-                task -> look(task.task().value()),
+                task -> checkSoon(task.task().value()),
                 _ -> {});
     }
 
@@ -160,8 +160,8 @@ public final class Worker implements AutoCloseable {
     public synchronized void start() {
         if (!started) {
             started = true;
-            tools.leases().onRevival(signals::anythingChanged);
-            tools.staleTasks().onOver(signals::anythingChanged);
+            context.leases().onRevival(signals::anythingChanged);
+            context.staleTasks().onOver(signals::anythingChanged);
             watch.start();
             keeper.start();
             sweeper.start();
@@ -170,15 +170,15 @@ public final class Worker implements AutoCloseable {
 
     /**
      * Adopts the tasks of the state saved on disk: watches their containers and reports those that exited. Tasks with
-     * an expired lease are stopped first. Nothing is created, started or removed until {@link #follow} receives a state
+     * an expired lease are stopped first. Nothing is created, started or removed until {@link #apply} receives a state
      * from a manager.
      */
-    public void resume(NodePicture picture, Map<TaskKey, Status> recorded) {
-        keeper.endOverdue(picture.tasks().values());
-        served(picture);
+    public void resume(NodePicture nodeState, Map<TaskKey, Status> recorded) {
+        keeper.endOverdue(nodeState.tasks().values());
+        served(nodeState);
         synchronized (this) {
-            newest = picture.revision();
-            take(picture, recorded, false, false);
+            newest = nodeState.revision();
+            take(nodeState, recorded, false, false);
         }
     }
 
@@ -188,7 +188,7 @@ public final class Worker implements AutoCloseable {
     }
 
     Leases leases() {
-        return tools.leases();
+        return context.leases();
     }
 
     public DisconnectionTracker absence() {
@@ -196,9 +196,9 @@ public final class Worker implements AutoCloseable {
     }
 
     private synchronized List<TaskAssignment> leasedTasks() {
-        var statuses = tools.reporter().statuses();
+        var statuses = context.reporter().statuses();
         return runners.values().stream()
-                .map(running -> running.runner().orders().assignment())
+                .map(running -> running.runner().instructions().assignment())
                 .filter(task -> task.spec().pace().lease().isPresent())
                 .filter(task -> Optional.ofNullable(statuses.get(task.key()))
                         .map(status -> !status.phase().terminal())
@@ -213,23 +213,23 @@ public final class Worker implements AutoCloseable {
      * @param complete whether this is a full state rather than a delta; if so, the node's objects that it does not list
      *     are removed, unless it is older than a state already applied
      */
-    public synchronized void follow(NodePicture picture, Map<ContentKey, Bytes> arrived, boolean complete) {
-        tools.contents().follow(picture, arrived);
+    public synchronized void apply(NodePicture nodeState, Map<ContentKey, Bytes> arrived, boolean complete) {
+        context.contents().update(nodeState, arrived);
         boolean first = !sweeper.allowed();
         if (complete && !closed) {
-            if (picture.revision().compareTo(newest) >= 0) {
+            if (nodeState.revision().compareTo(newest) >= 0) {
                 sweeper.allow();
             }
-            var unwanted = unwanted(picture, absence.mattered());
-            tools.staleTasks().begin(unwanted, first && sweeper.allowed());
+            var unwanted = unwanted(nodeState, absence.mattered());
+            context.staleTasks().begin(unwanted, first && sweeper.allowed());
             // A task that just ended may have reported that before the barrier began waiting for it.
-            unwanted.keySet().forEach(task -> look(task.task().value()));
+            unwanted.keySet().forEach(task -> checkSoon(task.task().value()));
         }
-        boolean sameNetworks = tools.networks().wants(picture.networks());
-        take(picture, Immutable.emptyMap(), true, !first);
-        tools.leases().assignmentsReceived();
-        if (picture.revision().compareTo(newest) > 0) {
-            newest = picture.revision();
+        boolean sameNetworks = context.networks().wants(nodeState.networks());
+        take(nodeState, Immutable.emptyMap(), true, !first);
+        context.leases().assignmentsReceived();
+        if (nodeState.revision().compareTo(newest) > 0) {
+            newest = nodeState.revision();
         }
         if (complete || !sameNetworks) {
             sweeper.sweepSoon();
@@ -240,7 +240,7 @@ public final class Worker implements AutoCloseable {
 
     /** Applies the cluster's settings, which a session receives before its first task. Existing containers are unaffected. */
     void limitDiskUse(boolean rotateLogs, boolean cleanImages) {
-        tools.runtime().rotateLogs(rotateLogs);
+        context.runtime().rotateLogs(rotateLogs);
         cleansImages = cleanImages;
     }
 
@@ -248,9 +248,9 @@ public final class Worker implements AutoCloseable {
         return cleansImages;
     }
 
-    /** Replaces all registry credentials. Call before passing the state that they came with to {@link #follow}. */
+    /** Replaces all registry credentials. Call before passing the state that they came with to {@link #apply}. */
     void logIn(Map<RegistryCredentialCache.Key, RegistryLogin> logins) {
-        tools.logins().replace(logins);
+        context.logins().replace(logins);
     }
 
     /**
@@ -258,72 +258,73 @@ public final class Worker implements AutoCloseable {
      * omitted because the managers wait for them, unless the node was disconnected: managers do not wait for a node
      * that is down.
      */
-    private Map<TaskKey, TaskAssignment> unwanted(NodePicture picture, boolean wasAway) {
+    private Map<TaskKey, TaskAssignment> unwanted(NodePicture nodeState, boolean wasDisconnected) {
         var unwanted = new TreeMap<TaskKey, TaskAssignment>();
-        picture.tasks().forEach((key, task) -> {
+        nodeState.tasks().forEach((key, task) -> {
             if (task.desired().compareTo(Desired.SHUTDOWN) >= 0) {
                 unwanted.put(key, task);
             }
         });
-        var statuses = tools.reporter().statuses();
+        var statuses = context.reporter().statuses();
         runners.forEach((key, running) -> {
-            var orders = running.runner().orders();
+            var instructions = running.runner().instructions();
             var status = Optional.ofNullable(statuses.get(key));
             boolean ended = finished.contains(key)
                     || status.filter(known -> known.phase().terminal()).isPresent();
-            if (ended || (orders.ends() && !wasAway)) {
+            if (ended || (instructions.ends() && !wasDisconnected)) {
                 unwanted.remove(key);
-            } else if (!picture.tasks().containsKey(key)) {
-                unwanted.put(key, orders.assignment());
+            } else if (!nodeState.tasks().containsKey(key)) {
+                unwanted.put(key, instructions.assignment());
             }
         });
         return unwanted;
     }
 
     /** Records that this state has been applied to the node's DNS and load balancing. */
-    void served(NodePicture picture) {
-        tools.traffic().follow(picture);
+    void served(NodePicture nodeState) {
+        context.traffic().update(nodeState);
     }
 
     /** Returns the networks of the latest desired state. */
     public List<NetworkAssignment> networks() {
-        return tools.networks().all();
+        return context.networks().all();
     }
 
     /** Creates the missing networks of the latest desired state. */
     public void ensureNetworks() throws RuntimeFailure {
-        tools.networks().ensureAll();
+        context.networks().ensureAll();
     }
 
     /** {@code fresh} means that tasks unknown to the worker have never run on this node. */
-    private void take(NodePicture picture, Map<TaskKey, Status> recorded, boolean confirmed, boolean fresh) {
+    private void take(NodePicture nodeState, Map<TaskKey, Status> recorded, boolean confirmed, boolean fresh) {
         if (closed) {
             return;
         }
-        tools.networks().want(picture.networks());
-        tools.publications().want(picture);
-        tools.namespaces().follow(picture);
-        for (var task : picture.tasks().values()) {
+        context.networks().want(nodeState.networks());
+        context.publications().want(nodeState);
+        context.namespaces().update(nodeState);
+        for (var task : nodeState.tasks().values()) {
             var running = runners.get(task.key());
             if (running == null) {
                 start(task, Optional.ofNullable(recorded.get(task.key())), confirmed, fresh);
             } else {
-                running.runner().follow(new Orders(task, confirmed, false));
+                running.runner().instruct(new Instructions(task, confirmed, false));
             }
         }
         for (var entry : new TreeMap<>(runners).entrySet()) {
-            if (!picture.tasks().containsKey(entry.getKey())) {
+            if (!nodeState.tasks().containsKey(entry.getKey())) {
                 leave(entry.getKey(), entry.getValue());
             }
         }
-        leased = picture.tasks().values().stream()
+        leased = nodeState.tasks().values().stream()
                 .anyMatch(task -> task.spec().pace().lease().isPresent());
         keeper.changed();
     }
 
     private void start(TaskAssignment task, Optional<Status> recorded, boolean confirmed, boolean fresh) {
         var key = task.key();
-        var runner = new TaskRunner(tools, new Orders(task, confirmed, false), recorded, fresh, () -> removed(key));
+        var runner =
+                new TaskRunner(context, new Instructions(task, confirmed, false), recorded, fresh, () -> removed(key));
         var thread = Thread.ofVirtual().name("task-" + key.task()).unstarted(runner);
         runners.put(key, new Running(runner, thread));
         byTask.put(key.task().value(), key);
@@ -333,8 +334,8 @@ public final class Worker implements AutoCloseable {
     /** Handles a task that the managers have deleted. */
     private void leave(TaskKey key, Running running) {
         var runner = running.runner();
-        runner.follow(new Orders(runner.orders().assignment(), true, true));
-        tools.reporter().forget(key);
+        runner.instruct(new Instructions(runner.instructions().assignment(), true, true));
+        context.reporter().forget(key);
         if (finished.contains(key)) {
             drop(key);
         }
@@ -343,9 +344,9 @@ public final class Worker implements AutoCloseable {
     /** Called last on the runner's thread, after the container and files are removed. */
     private synchronized void removed(TaskKey key) {
         finished.add(key);
-        tools.staleTasks().ended(key);
+        context.staleTasks().ended(key);
         var running = runners.get(key);
-        if (running != null && running.runner().orders().gone()) {
+        if (running != null && running.runner().instructions().gone()) {
             drop(key);
         }
         sweeper.sweepSoon();
@@ -355,14 +356,14 @@ public final class Worker implements AutoCloseable {
         runners.remove(key);
         finished.remove(key);
         byTask.remove(key.task().value());
-        tools.reporter().forget(key);
-        tools.leases().forget(key);
+        context.reporter().forget(key);
+        context.leases().forget(key);
     }
 
-    private synchronized void look(String task) {
+    private synchronized void checkSoon(String task) {
         Optional.ofNullable(byTask.get(task))
                 .map(runners::get)
-                .ifPresent(running -> running.runner().look());
+                .ifPresent(running -> running.runner().checkSoon());
     }
 
     private synchronized List<TaskRunner> runners() {
@@ -382,7 +383,7 @@ public final class Worker implements AutoCloseable {
     synchronized Optional<NamedContainer> container(String task) {
         return Optional.ofNullable(byTask.get(task))
                 .map(runners::get)
-                .map(running -> running.runner().orders().assignment())
+                .map(running -> running.runner().instructions().assignment())
                 .map(assignment -> new NamedContainer(assignment.key(), Labels.containerName(assignment)));
     }
 
@@ -390,28 +391,28 @@ public final class Worker implements AutoCloseable {
     synchronized String stack(String task) {
         return Optional.ofNullable(byTask.get(task))
                 .map(runners::get)
-                .map(running ->
-                        FairLimit.stackOf(running.runner().orders().assignment().spec()))
+                .map(running -> FairLimit.stackOf(
+                        running.runner().instructions().assignment().spec()))
                 .orElse("");
     }
 
     /** Returns the container names of all tasks, including containers not created yet. */
     synchronized List<NamedContainer> containers() {
         return runners.values().stream()
-                .map(running -> running.runner().orders().assignment())
+                .map(running -> running.runner().instructions().assignment())
                 .map(assignment -> new NamedContainer(assignment.key(), Labels.containerName(assignment)))
                 .toList();
     }
 
     Processes processes() {
-        return tools.processes();
+        return context.processes();
     }
 
     /** A task and the current or future name of its container. */
     record NamedContainer(TaskKey task, String name) {}
 
     /** Whether the engine is reachable. */
-    public boolean engineAnswers() {
+    public boolean engineResponds() {
         return watch.connected();
     }
 
@@ -435,9 +436,9 @@ public final class Worker implements AutoCloseable {
         }
         watch.close();
         keeper.close();
-        tools.staleTasks().close();
+        context.staleTasks().close();
         Threads.end(threads, Limits.CLOSE_WAIT);
-        tools.images().cancelAll();
+        context.images().cancelAll();
         sweeper.close();
     }
 }

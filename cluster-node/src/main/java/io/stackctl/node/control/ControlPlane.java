@@ -31,7 +31,7 @@ import io.stackctl.node.control.leader.Recovery;
 import io.stackctl.node.control.leader.VoterReconciler;
 import io.stackctl.node.control.logs.TaskLogs;
 import io.stackctl.node.control.loop.ControlLoop;
-import io.stackctl.node.control.loop.CronTimetable;
+import io.stackctl.node.control.loop.CronEvaluator;
 import io.stackctl.node.control.loop.Publisher;
 import io.stackctl.node.control.loop.RandomIds;
 import io.stackctl.node.control.loop.SafeMode;
@@ -89,7 +89,7 @@ public final class ControlPlane implements AutoCloseable {
     private final Publisher publisher;
     private final AgentService agents;
     private final ControlService control;
-    private final ConnectivityService ways;
+    private final ConnectivityService connectivity;
     private final CommandService commands;
     private final VolumeService volumes;
     private final Optional<ImageStorage> images;
@@ -169,7 +169,7 @@ public final class ControlPlane implements AutoCloseable {
                 new PortCheck(publisher::state, agents.hosts()),
                 new VolumeDiscovery(publisher, agents, running),
                 this::checkDemotion);
-        this.ways = new ConnectivityService(publisher::state, agents.survey(), agents.hosts());
+        this.connectivity = new ConnectivityService(publisher::state, agents.survey(), agents.hosts());
         this.freshness = new Freshness(peers.quorum());
         var elected = new ElectedLeader(self, leader::node, peers.channels(), ElectedLeader.Pause.REAL);
         this.webhooks = new WebhookService(publisher, loop);
@@ -196,8 +196,8 @@ public final class ControlPlane implements AutoCloseable {
 
     private static TickSource reconciler() {
         var memo = new Memo(Limits.TASKS_PER_TICK);
-        var timetable = new CronTimetable();
-        return (state, observed, ids) -> Reconciler.tick(state, observed.with(timetable), ids, memo);
+        var cron = new CronEvaluator();
+        return (state, observed, ids) -> Reconciler.tick(state, observed.with(cron), ids, memo);
     }
 
     /** Opens the store. Leader election proceeds asynchronously. */
@@ -218,7 +218,7 @@ public final class ControlPlane implements AutoCloseable {
                 forwarded(trustRules),
                 forwarded(webhooks),
                 forwarded(operations),
-                forwarded(ways),
+                forwarded(connectivity),
                 forwarded(commands),
                 forwarded(volumes),
                 forwarded(events),
@@ -241,7 +241,7 @@ public final class ControlPlane implements AutoCloseable {
         port.serve(agents, Access.MEMBER);
         port.serve(forwarded(control), Access.OPERATOR);
         port.serve(forwarded(operations), Access.OPERATOR);
-        port.serve(forwarded(ways), Access.OPERATOR);
+        port.serve(forwarded(connectivity), Access.OPERATOR);
         port.serve(forwarded(commands), Access.OPERATOR);
         port.serve(forwarded(volumes), Access.OPERATOR);
         port.serve(forwarded(events), Access.OPERATOR);
@@ -282,7 +282,7 @@ public final class ControlPlane implements AutoCloseable {
      */
     public ClusterState after(Revision seen, Duration limit) throws InterruptedException {
         var _ = publisher.after(seen, limit);
-        TimeUnit.NANOSECONDS.sleep(PollIntervals.CALM.toNanos());
+        TimeUnit.NANOSECONDS.sleep(PollIntervals.STATE_CHANGE_DELAY.toNanos());
         return publisher.state();
     }
 
@@ -296,7 +296,7 @@ public final class ControlPlane implements AutoCloseable {
      * @throws StatusException if a quorum of managers does not respond
      */
     public ClusterState fresh() throws StatusException, InterruptedException {
-        if (freshness.asksOthers() && !freshness.await(LeaderLimits.LEADER_WAIT)) {
+        if (freshness.isReplicated() && !freshness.await(LeaderLimits.LEADER_WAIT)) {
             throw Replies.noLeader();
         }
         return publisher.state();
@@ -304,7 +304,7 @@ public final class ControlPlane implements AutoCloseable {
 
     /** Returns the latest state, after waiting at most about {@code wait} for a quorum to confirm that it is current. */
     public ClusterState lastKnown(Duration wait) throws InterruptedException {
-        if (wait.isPositive() && freshness.asksOthers()) {
+        if (wait.isPositive() && freshness.isReplicated()) {
             var _ = freshness.await(wait);
         }
         return publisher.state();
@@ -337,7 +337,7 @@ public final class ControlPlane implements AutoCloseable {
 
     /** Initializes a new cluster in this empty store, with this node as its first manager. */
     public void found(InitializeCluster request, Duration limit) throws StatusException, InterruptedException {
-        Replies.await(loop.askOnceLeading(request, limit));
+        Replies.await(loop.submitWhenLeader(request, limit));
     }
 
     /** Waits until this manager is the leader. */
@@ -356,7 +356,7 @@ public final class ControlPlane implements AutoCloseable {
         new Recovery(peers.quorum(), publisher::state).standAlone();
         // This manager's leadership of the previous group may only now be ending.
         return Replies.await(
-                loop.askOnceLeading(new ForceNewCluster(id, peers.self().node()), LeaderLimits.FIRST_ELECTION));
+                loop.submitWhenLeader(new ForceNewCluster(id, peers.self().node()), LeaderLimits.FIRST_ELECTION));
     }
 
     @Override

@@ -47,7 +47,7 @@ final class FirewallRuleBuilder {
      */
     NodeRules with(SortedSet<GuestNetwork> guests, int resolver, List<PortRules> ports, Forwarding forwarding) {
         return new NodeRules(
-                cluster.transit().map(this::ways),
+                cluster.transit().map(this::overlayPaths),
                 guests,
                 cluster.networks().values().stream().map(this::bridge).toList(),
                 resolver,
@@ -109,7 +109,7 @@ final class FirewallRuleBuilder {
     }
 
     /** Packets are not accepted from a node whose source address cannot be parsed. */
-    private OverlayPaths ways(Transit transit) {
+    private OverlayPaths overlayPaths(Transit transit) {
         var nodes = new TreeMap<Ipv4Address, Ipv4Address>();
         transit.nodes()
                 .forEach(

@@ -39,9 +39,9 @@ record HostIndex(SortedMap<NetworkId, OfNetwork> networks) {
         return networks.getOrDefault(network, OfNetwork.EMPTY);
     }
 
-    HostIndex next(NodePicture picture) {
+    HostIndex next(NodePicture nodeState) {
         var next = new TreeMap<NetworkId, OfNetwork>();
-        picture.zones().forEach((network, zone) -> next.put(network, new Update(of(network)).to(zone.hosts())));
+        nodeState.zones().forEach((network, zone) -> next.put(network, new Update(of(network)).to(zone.hosts())));
         return new HostIndex(next);
     }
 

@@ -18,29 +18,31 @@ import java.util.Set;
  * has no IPv6 for containers, because connecting to it would time out.
  */
 final class Ipv6Addresses {
-    private final NodePicture picture;
-    private final Set<String> machines;
+    private final NodePicture nodeState;
+    private final Set<String> hosts;
 
-    Ipv6Addresses(NodePicture picture) {
-        this.picture = picture;
-        this.machines = picture.transit()
-                .filter(way -> way.ipv6().contains(way.own()))
-                .map(Ipv6Addresses::machines)
+    Ipv6Addresses(NodePicture nodeState) {
+        this.nodeState = nodeState;
+        this.hosts = nodeState
+                .transit()
+                .filter(transit -> transit.ipv6().contains(transit.own()))
+                .map(Ipv6Addresses::ipv6Nodes)
                 .orElse(Set.of());
     }
 
     /** Returns the nodes that have IPv6, identified by the address to which their containers' packets are sent. */
-    private static Set<String> machines(Transit way) {
-        var machines = new HashSet<String>();
-        way.ipv6().forEach(node -> Optional.ofNullable(way.nodes().get(node)).ifPresent(machines::add));
-        return machines;
+    private static Set<String> ipv6Nodes(Transit transit) {
+        var hosts = new HashSet<String>();
+        transit.ipv6()
+                .forEach(node -> Optional.ofNullable(transit.nodes().get(node)).ifPresent(hosts::add));
+        return hosts;
     }
 
     /** Returns the network's IPv6 subnet, or empty if no container is reachable over IPv6. */
     Optional<Ipv6Subnet> subnet(NetworkId network) {
-        return machines.isEmpty()
+        return hosts.isEmpty()
                 ? Optional.empty()
-                : Optional.ofNullable(picture.networks().get(network)).flatMap(NetworkAssignment::ipv6);
+                : Optional.ofNullable(nodeState.networks().get(network)).flatMap(NetworkAssignment::ipv6);
     }
 
     /** Returns the IPv6 address of the container or service that has this IPv4 address on the network. */
@@ -56,7 +58,7 @@ final class Ipv6Addresses {
      * when the other half is full.
      */
     private boolean mayHaveJoined(NetworkId network, Ipv4Address address) {
-        return Optional.ofNullable(picture.networks().get(network))
+        return Optional.ofNullable(nodeState.networks().get(network))
                 .filter(found -> found.spec().attachable())
                 .map(NetworkAssignment::subnet)
                 .filter(subnet -> address.unsigned() - subnet.base().unsigned() >= subnet.size() / 2)
@@ -64,22 +66,24 @@ final class Ipv6Addresses {
     }
 
     private boolean isReached(NetworkId network, Ipv4Address address) {
-        return picture.services()
+        return nodeState
+                .services()
                 .getOrDefault(network, Table.empty())
                 .get(address)
                 .map(tasks -> tasks.isEmpty() || !reached(network, tasks).isEmpty())
-                .orElseGet(() -> picture.endpoints()
+                .orElseGet(() -> nodeState
+                        .endpoints()
                         .getOrDefault(network, Table.empty())
                         .get(address)
-                        .filter(machines::contains)
+                        .filter(hosts::contains)
                         .isPresent());
     }
 
     /** Returns the IPv4 addresses of the tasks that also have an IPv6 address. */
     List<Ipv4Address> reached(NetworkId network, List<Ipv4Address> tasks) {
-        var behind = picture.endpoints().getOrDefault(network, Table.empty());
+        var nodeByAddress = nodeState.endpoints().getOrDefault(network, Table.empty());
         return tasks.stream()
-                .filter(task -> behind.get(task).filter(machines::contains).isPresent())
+                .filter(task -> nodeByAddress.get(task).filter(hosts::contains).isPresent())
                 .toList();
     }
 }

@@ -20,8 +20,8 @@ final class MacOverrides {
     private final Frames frames;
     private List<StandaloneAttachment> joined = List.of();
     private List<TaskInterface> tasks = List.of();
-    private Optional<NodePicture> picture = Optional.empty();
-    private Map<Ipv4Address, String> told = Map.of();
+    private Optional<NodePicture> nodeState = Optional.empty();
+    private Map<Ipv4Address, String> applied = Map.of();
 
     /** Redirects frames to those MAC addresses. */
     interface Frames {
@@ -36,25 +36,25 @@ final class MacOverrides {
     synchronized void seen(List<StandaloneAttachment> joined, List<TaskInterface> tasks) {
         this.joined = List.copyOf(joined);
         this.tasks = List.copyOf(tasks);
-        tell(wanted());
+        applyEntries(wanted());
     }
 
     /**
      * A task's IP address can be reassigned long before the engine is next polled, and the new owner would receive no
      * frames.
      */
-    synchronized void follow(NodePicture now) {
-        picture = Optional.of(now);
+    synchronized void update(NodePicture now) {
+        nodeState = Optional.of(now);
         var wanted = wanted();
-        if (!wanted.equals(told)) {
-            tell(wanted);
+        if (!wanted.equals(applied)) {
+            applyEntries(wanted);
         }
     }
 
     private Map<Ipv4Address, String> wanted() {
         var real = new TreeMap<Ipv4Address, String>();
         if (!tasks.isEmpty()) {
-            var owners = picture.map(MacOverrides::owners);
+            var owners = nodeState.map(MacOverrides::owners);
             for (var place : tasks) {
                 if (owners.map(known -> place.task().equals(known.get(place.address())))
                         .orElse(true)) {
@@ -66,9 +66,9 @@ final class MacOverrides {
         return real;
     }
 
-    private static Map<Ipv4Address, String> owners(NodePicture picture) {
+    private static Map<Ipv4Address, String> owners(NodePicture nodeState) {
         var owners = new HashMap<Ipv4Address, String>();
-        for (var task : picture.tasks().values()) {
+        for (var task : nodeState.tasks().values()) {
             task.addresses()
                     .forEach(given ->
                             owners.put(given.address(), task.key().task().value()));
@@ -77,8 +77,8 @@ final class MacOverrides {
     }
 
     /** A failure is retried when the engine is next polled. */
-    private void tell(Map<Ipv4Address, String> real) {
-        told = real;
+    private void applyEntries(Map<Ipv4Address, String> real) {
+        applied = real;
         try {
             frames.lead(real);
         } catch (IOException failure) {

@@ -41,36 +41,36 @@ record NodeClients(
     /** {@code network} is the network on which the task has the address. */
     record Here(TaskAssignment task, NetworkId network, DnsTable.Client client) {}
 
-    NodeClients next(NodePicture picture) {
+    NodeClients next(NodePicture nodeState) {
         // A container's upstream resolvers depend on its networks.
-        var known = networks.equals(picture.networks()) ? this : NONE;
+        var known = networks.equals(nodeState.networks()) ? this : NONE;
         var touched = new HashSet<TaskAddress>();
-        for (var task : picture.tasks().values()) {
+        for (var task : nodeState.tasks().values()) {
             if (!task.equals(known.tasks.get(task.key()))) {
                 touched.addAll(task.addresses());
             }
         }
         for (var task : known.tasks.values()) {
-            if (!task.equals(picture.tasks().get(task.key()))) {
+            if (!task.equals(nodeState.tasks().get(task.key()))) {
                 touched.addAll(task.addresses());
             }
         }
-        var index = hosts.next(picture);
+        var index = hosts.next(nodeState);
         var next = known.byAddress;
         for (var given : touched) {
             next = next.without(given.address());
         }
-        for (var task : picture.tasks().values()) {
+        for (var task : nodeState.tasks().values()) {
             for (var given : task.addresses()) {
                 if (touched.contains(given)
                         && next.get(given.address())
                                 .map(other -> displaces(task, other.task(), given, index))
                                 .orElse(true)) {
-                    next = next.with(given.address(), new Here(task, given.network(), client(picture, task)));
+                    next = next.with(given.address(), new Here(task, given.network(), client(nodeState, task)));
                 }
             }
         }
-        return new NodeClients(picture.tasks(), picture.networks(), next, index);
+        return new NodeClients(nodeState.tasks(), nodeState.networks(), next, index);
     }
 
     /** A task that has ended stays on the node for its logs while another reuses its address, as every task with a fixed address does. */
@@ -82,10 +82,10 @@ record NodeClients(
                 .orElseGet(() -> task.desired().compareTo(other.desired()) < 0);
     }
 
-    private static DnsTable.Client client(NodePicture picture, TaskAssignment task) {
+    private static DnsTable.Client client(NodePicture nodeState, TaskAssignment task) {
         var networks =
                 task.addresses().stream().map(given -> given.network().value()).toList();
-        return new DnsTable.Client(networks, stack(task), outside(picture, task), true, Optional.of(task.key()));
+        return new DnsTable.Client(networks, stack(task), outside(nodeState, task), true, Optional.of(task.key()));
     }
 
     /** In lower case, as DNS zones have it. */
@@ -93,7 +93,7 @@ record NodeClients(
         return Namespace.of(task.spec()).map(stack -> stack.toLowerCase(Locale.ROOT));
     }
 
-    private static DnsTable.Outside outside(NodePicture picture, TaskAssignment task) {
+    private static DnsTable.Outside outside(NodePicture nodeState, TaskAssignment task) {
         var servers = new ArrayList<InetAddress>();
         for (var server : task.spec().container().naming().servers()) {
             Ipv4Address.parse(server)
@@ -106,10 +106,10 @@ record NodeClients(
         }
         boolean internalOnly = !task.addresses().isEmpty()
                 && task.addresses().stream()
-                        .allMatch(
-                                given -> Optional.ofNullable(picture.networks().get(given.network()))
-                                        .map(network -> network.spec().internal())
-                                        .orElse(false));
-        return internalOnly ? new DnsTable.Outside.Nobody() : new DnsTable.Outside.HostResolvers();
+                        .allMatch(given -> Optional.ofNullable(
+                                        nodeState.networks().get(given.network()))
+                                .map(network -> network.spec().internal())
+                                .orElse(false));
+        return internalOnly ? new DnsTable.Outside.NoResolver() : new DnsTable.Outside.HostResolvers();
     }
 }

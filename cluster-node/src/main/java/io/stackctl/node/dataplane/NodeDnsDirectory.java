@@ -31,18 +31,18 @@ final class NodeDnsDirectory implements Directory {
     private static final int NAME_MOST = 253;
     private static final Pattern HOST_NAME = Pattern.compile("[\\p{Alnum}_-]{1,63}(\\.[\\p{Alnum}_-]{1,63})*");
 
-    private final NodePicture picture;
+    private final NodePicture nodeState;
     private final Table<Ipv4Address, Here> here;
     private final HostIndex hosts;
     private final Ipv6Addresses ipv6;
     private final Map<String, Boolean> shared = new ConcurrentHashMap<>();
 
     /** {@code clients} must be built from the same state. */
-    NodeDnsDirectory(NodePicture picture, NodeClients clients) {
-        this.picture = picture;
+    NodeDnsDirectory(NodePicture nodeState, NodeClients clients) {
+        this.nodeState = nodeState;
         this.here = clients.byAddress();
         this.hosts = clients.hosts();
-        this.ipv6 = new Ipv6Addresses(picture);
+        this.ipv6 = new Ipv6Addresses(nodeState);
     }
 
     private Optional<Here> find(InetAddress address) {
@@ -50,14 +50,14 @@ final class NodeDnsDirectory implements Directory {
     }
 
     @Override
-    public Optional<DnsTable.Client> client(InetAddress asking) {
-        return find(asking).map(Here::client).or(() -> joined(asking));
+    public Optional<DnsTable.Client> client(InetAddress client) {
+        return find(client).map(Here::client).or(() -> joined(client));
     }
 
     /** A standalone container has an address from the engine's own range of the network. */
-    private Optional<DnsTable.Client> joined(InetAddress asking) {
-        return Ipv4Address.parse(asking.getHostAddress())
-                .flatMap(address -> picture.networks().values().stream()
+    private Optional<DnsTable.Client> joined(InetAddress client) {
+        return Ipv4Address.parse(client.getHostAddress())
+                .flatMap(address -> nodeState.networks().values().stream()
                         .filter(network -> network.range()
                                 .filter(range -> range.contains(address))
                                 .isPresent())
@@ -72,9 +72,9 @@ final class NodeDnsDirectory implements Directory {
      */
     @Override
     public Optional<List<InetAddress>> addresses(
-            String network, String name, Optional<String> stack, Optional<TaskKey> asker) {
+            String network, String name, Optional<String> stack, Optional<TaskKey> clientTask) {
         var id = new NetworkId(network);
-        var zone = Optional.ofNullable(picture.zones().get(id));
+        var zone = Optional.ofNullable(nodeState.zones().get(id));
         // A query can look like one of the internal names that are scoped to a single stack.
         if (zone.isEmpty() || DnsZone.stack(name).isPresent()) {
             return Optional.empty();
@@ -83,13 +83,15 @@ final class NodeDnsDirectory implements Directory {
                 .map(own -> DnsZone.ofStack(name, own))
                 .orElse(name);
         var gate = new HealthGate(
-                nameOf(network), hosts.of(id), asker.map(key -> picture.tasks().get(key)));
+                nameOf(network),
+                hosts.of(id),
+                clientTask.map(key -> nodeState.tasks().get(key)));
         // A service name wins over a hostname, so that it always resolves to the virtual IP.
         return Optional.ofNullable(zone.get().names().get(meant))
                 .map(listed -> gate.service(name, listed))
                 .or(() -> gate.container(name, stack))
                 .map(all -> all.stream()
-                        .filter(address -> leadsSomewhere(id, address))
+                        .filter(address -> isRoutable(id, address))
                         .flatMap(address ->
                                 Stream.concat(Stream.of(Inet.of(address)), ipv6.of(id, address).map(Inet::of).stream()))
                         .toList());
@@ -97,7 +99,7 @@ final class NodeDnsDirectory implements Directory {
 
     @Override
     public boolean hasService(String network, String name) {
-        var zone = picture.zones().get(new NetworkId(network));
+        var zone = nodeState.zones().get(new NetworkId(network));
         return zone != null && zone.hasService(name);
     }
 
@@ -110,7 +112,7 @@ final class NodeDnsDirectory implements Directory {
     }
 
     private Optional<String> nameOf(String network) {
-        return Optional.ofNullable(picture.networks().get(new NetworkId(network)))
+        return Optional.ofNullable(nodeState.networks().get(new NetworkId(network)))
                 .map(known -> known.spec().name());
     }
 
@@ -121,10 +123,10 @@ final class NodeDnsDirectory implements Directory {
                         .anyMatch(name -> DnsZone.stack(name).isPresent()));
     }
 
-    private boolean leadsSomewhere(NetworkId network, Ipv4Address address) {
+    private boolean isRoutable(NetworkId network, Ipv4Address address) {
         return here.contains(address)
-                || picture.endpoints().getOrDefault(network, Table.empty()).contains(address)
-                || picture.services().getOrDefault(network, Table.empty()).contains(address);
+                || nodeState.endpoints().getOrDefault(network, Table.empty()).contains(address)
+                || nodeState.services().getOrDefault(network, Table.empty()).contains(address);
     }
 
     private Optional<Ipv4Address> ipv4(String network, InetAddress address) {

@@ -38,7 +38,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Provides DNS, load balancing and published ports on one node, all from the same desired node state. When {@link
- * #follow} returns, new connections and DNS queries see that state.
+ * #apply} returns, new connections and DNS queries see that state.
  */
 public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
     /** Retry interval for a port or DNS server address that could not be bound. */
@@ -80,12 +80,12 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
     private NodeClients clients = NodeClients.NONE;
     private List<BindFailure> failures = List.of();
     private boolean retrying;
-    private String trouble = "";
+    private String problem = "";
     /** Whether the host filters incoming IPv6 traffic but not IPv4. True until first checked. */
     private volatile boolean filtersIpv6Alone = true;
 
-    private String filterTrouble = "";
-    private volatile String restoreTrouble = "";
+    private String filterProblem = "";
+    private volatile String restoreProblem = "";
 
     /** @param retries retries ports and addresses that could not be bound, and runs the periodic firewall check */
     public NodeNetwork(
@@ -104,7 +104,7 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
         this.ranks = ranks;
         this.hardware = new MacOverrides(firewall::join);
         this.retries = retries;
-        this.lost = new UnreachableHosts(UnreachableHosts::answers, firewall::end, firewall::endIpv6);
+        this.lost = new UnreachableHosts(UnreachableHosts::responds, firewall::end, firewall::endIpv6);
         long pause = FIREWALL_CHECK.toMillis();
         var _ = retries.scheduleWithFixedDelay(this::restore, pause, pause, TimeUnit.MILLISECONDS);
     }
@@ -117,7 +117,7 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
         return firewall.isThere()
                 ? tunnels.describe()
                         .map(path -> path.with(
-                                (leadsClients() ? ClientPath.NFTABLES : ClientPath.PROXY).text(), incomingFilter()))
+                                (routesClients() ? ClientPath.NFTABLES : ClientPath.PROXY).text(), incomingFilter()))
                 : Optional.empty();
     }
 
@@ -129,7 +129,7 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
     }
 
     /** Whether the firewall routes clients to tasks, bypassing the host's rules for incoming traffic. */
-    private boolean leadsClients() {
+    private boolean routesClients() {
         try {
             return firewall.isThere()
                     && clientPath.get() == ClientPath.NFTABLES
@@ -148,7 +148,7 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
      *     state to the managers
      */
     @Override
-    public synchronized void follow(NodePicture cluster) throws IOException {
+    public synchronized void apply(NodePicture cluster) throws IOException {
         kept = false;
         serve(cluster);
         requireRules();
@@ -163,30 +163,30 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
 
     private void requireRules() throws IOException {
         if (firewall.isStale()) {
-            throw new IOException(filterTrouble);
+            throw new IOException(filterProblem);
         }
         if (tunnels.isStale()) {
-            throw new IOException(trouble);
+            throw new IOException(problem);
         }
     }
 
     private void serve(NodePicture cluster) {
         var before = latest;
         latest = Optional.of(cluster);
-        var picture = LocalPortFilter.of(cluster);
+        var nodeState = LocalPortFilter.of(cluster);
         clients = clients.next(cluster);
         if (before.isEmpty()) {
             // The kernel still has the previous daemon's rules, so DNS is all that clients are waiting for.
             names.use(new NodeDnsDirectory(cluster, clients));
         }
-        boolean named = listen(picture);
+        boolean named = listen(nodeState);
         // Nothing routes to other nodes before the first state is applied, so nothing has to wait for the tunnels.
         var joining = before.isEmpty()
                 ? CompletableFuture.supplyAsync(() -> join(cluster), Thread::startVirtualThread)
                 : CompletableFuture.completedFuture(join(cluster));
-        ports.passOn(ServedPorts.transit(picture, firewall.isThere()));
-        hardware.follow(cluster);
-        var served = new ServedPorts(picture, ranks);
+        ports.passOn(ServedPorts.transit(nodeState, firewall.isThere()));
+        hardware.update(cluster);
+        var served = new ServedPorts(nodeState, ranks);
         var failed = ports.use(served.frontends());
         boolean filtered = filter(cluster, served);
         boolean joined = joining.join();
@@ -195,14 +195,14 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
             firewall.end(RemovedAddresses.between(known, cluster));
             firewall.endIpv6(RemovedAddresses.ipv6Between(known, cluster));
             // The task that reuses the address starts once this state is confirmed.
-            firewall.awaitEnd(address -> RemovedAddresses.isGivenAnew(known, cluster, address));
+            firewall.awaitEnd(address -> RemovedAddresses.isReassigned(known, cluster, address));
         });
-        lost.look(cluster);
-        tell(failed);
+        lost.probeSoon(cluster);
+        logFailure(failed);
         failures = failed;
         if ((!failed.isEmpty() || !named || !joined || !filtered) && !retrying) {
             retrying = true;
-            boolean urgent = !named || failed.stream().anyMatch(failure -> runsHere(picture, failure.service()));
+            boolean urgent = !named || failed.stream().anyMatch(failure -> runsHere(nodeState, failure.service()));
             var pause = urgent ? NETWORK_RETRY : joined ? REMOTE_RETRY : TUNNEL_RETRY;
             var _ = retries.schedule(this::again, pause.toMillis(), TimeUnit.MILLISECONDS);
         }
@@ -214,15 +214,15 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
             if (kept) {
                 tunnels.resume(cluster);
             } else {
-                tunnels.follow(cluster);
+                tunnels.apply(cluster);
             }
-            trouble = "";
+            problem = "";
             return true;
         } catch (IOException failure) {
-            var words = String.valueOf(failure.getMessage());
-            if (!words.equals(trouble)) {
-                LOG.warn("some containers on other nodes are unreachable: {}", words);
-                trouble = words;
+            var text = String.valueOf(failure.getMessage());
+            if (!text.equals(problem)) {
+                LOG.warn("some containers on other nodes are unreachable: {}", text);
+                problem = text;
             }
             return false;
         }
@@ -231,20 +231,20 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
     private boolean filter(NodePicture cluster, ServedPorts served) {
         try {
             var forwarding = firewall.forwarding();
-            boolean direct = leadsClients();
+            boolean direct = routesClients();
             var published = served.rules(ports.listening(), direct, forwarding);
             var rules = new FirewallRuleBuilder(cluster, clients.hosts());
-            firewall.follow(rules.with(guests.now(), resolver(), published, forwarding));
+            firewall.apply(rules.with(guests.now(), resolver(), published, forwarding));
             boolean passes = direct && forwarding == Forwarding.ALL && !filtersIpv6Alone;
             var ipv6 = passes ? served.ipv6(ports.listening(), new Ipv6Addresses(cluster)) : List.<Ipv6Port>of();
-            firewall.follow(rules.ipv6(guests.now(), ipv6, ports.listening()));
-            filterTrouble = "";
+            firewall.apply(rules.ipv6(guests.now(), ipv6, ports.listening()));
+            filterProblem = "";
             return true;
         } catch (IOException failure) {
-            var words = String.valueOf(failure.getMessage());
-            if (!words.equals(filterTrouble)) {
-                LOG.warn("cannot update virtual IPs and published ports: {}", words);
-                filterTrouble = words;
+            var text = String.valueOf(failure.getMessage());
+            if (!text.equals(filterProblem)) {
+                LOG.warn("cannot update virtual IPs and published ports: {}", text);
+                filterProblem = text;
             }
             return false;
         }
@@ -255,27 +255,27 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
         try {
             firewall.check();
             filterAgain();
-            restoreTrouble = "";
+            restoreProblem = "";
         } catch (IOException failure) {
-            var words = String.valueOf(failure.getMessage());
-            if (!words.equals(restoreTrouble)) {
-                LOG.warn("cannot restore the nftables table: {}", words);
-                restoreTrouble = words;
+            var text = String.valueOf(failure.getMessage());
+            if (!text.equals(restoreProblem)) {
+                LOG.warn("cannot restore the nftables table: {}", text);
+                restoreProblem = text;
             }
         }
     }
 
     /** Describes why the node's own rules could not be restored at the last check. */
     Optional<String> restoreProblem() {
-        return Optional.of(restoreTrouble)
+        return Optional.of(restoreProblem)
                 .filter(cause -> !cause.isEmpty())
                 .map(cause -> "cannot restore the daemon's nftables table: " + cause);
     }
 
     /** Also picks up added and removed engine networks that stackctl does not manage. */
     private synchronized void filterAgain() {
-        guests.lookAgain();
-        latest.ifPresent(lost::look);
+        guests.invalidate();
+        latest.ifPresent(lost::probeSoon);
         var _ = latest.isEmpty() || filter(latest.get(), new ServedPorts(LocalPortFilter.of(latest.get()), ranks));
     }
 
@@ -287,15 +287,15 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
     /** Returns traffic counters of the DNS server and the proxy. */
     public NodeMetricsSnapshot.Traffic traffic() {
         return new NodeMetricsSnapshot.Traffic(
-                names.answered(),
+                names.resolvedLocally(),
                 names.passedOn(),
                 ports.listening().size(),
                 ports.openConnections(),
                 ports.bufferedBytes());
     }
 
-    private static boolean runsHere(NodePicture picture, String service) {
-        return picture.tasks().values().stream()
+    private static boolean runsHere(NodePicture nodeState, String service) {
+        return nodeState.tasks().values().stream()
                 .anyMatch(task -> task.spec().name().equals(service));
     }
 
@@ -304,9 +304,9 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
         latest.ifPresent(this::serve);
     }
 
-    private boolean listen(NodePicture picture) {
+    private boolean listen(NodePicture nodeState) {
         var gateways = new LinkedHashSet<InetAddress>();
-        picture.networks().values().forEach(network -> gateways.add(Inet.of(network.gateway())));
+        nodeState.networks().values().forEach(network -> gateways.add(Inet.of(network.gateway())));
         return names.listenOn(gateways, resolver()).isEmpty();
     }
 
@@ -316,11 +316,11 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
     }
 
     @Override
-    public Optional<Boolean> encryptedWay(Ipv4Address other) {
-        return tunnels.encryptedWay(other);
+    public Optional<Boolean> respondsEncrypted(Ipv4Address other) {
+        return tunnels.respondsEncrypted(other);
     }
 
-    /** Never runs during {@link #follow}, whose sockets would look like those of another process. */
+    /** Never runs during {@link #apply}, whose sockets would look like those of another process. */
     @Override
     public synchronized Optional<String> obstacle(io.stackctl.view.Frontend frontend) {
         return ServedPorts.published(frontend).flatMap(ports::probe);
@@ -336,7 +336,7 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
         return firewall.faults(RESOLVER_PORT, tunnelPort);
     }
 
-    private void tell(List<BindFailure> failed) {
+    private void logFailure(List<BindFailure> failed) {
         for (var failure : failed) {
             if (!failures.contains(failure)) {
                 LOG.warn("service {}: {}", failure.service(), failure.reason());

@@ -42,7 +42,7 @@ final class RemovedAddresses {
     }
 
     /** Whether the address has been reassigned to another task. A task's IPv6 address ends with its IPv4 address. */
-    static boolean isGivenAnew(NodePicture before, NodePicture after, InetAddress address) {
+    static boolean isReassigned(NodePicture before, NodePicture after, InetAddress address) {
         var bytes = address.getAddress();
         var ipv4 = new Ipv4Address(ByteBuffer.wrap(bytes).getInt(bytes.length - Integer.BYTES));
         return after.endpoints().entrySet().stream().anyMatch(network -> {
@@ -69,15 +69,18 @@ final class RemovedAddresses {
     }
 
     /** Returns the IPv6 addresses of the tasks on these nodes. */
-    static SortedSet<Ipv6Address> ipv6Behind(NodePicture picture, Collection<Ipv4Address> machines) {
-        var ways = picture.transit().orElseThrow().nodes();
+    static SortedSet<Ipv6Address> ipv6AddressesOfNodes(NodePicture nodeState, Collection<Ipv4Address> hosts) {
+        var nodeAddresses = nodeState.transit().orElseThrow().nodes();
         var gone = new TreeSet<Ipv6Address>();
-        picture.networks()
+        nodeState
+                .networks()
                 .forEach((id, network) -> network.ipv6()
-                        .ifPresent(subnet -> picture.endpoints()
+                        .ifPresent(subnet -> nodeState
+                                .endpoints()
                                 .getOrDefault(id, Table.empty())
-                                .forEach((address, behind) -> {
-                                    if (machines.stream().anyMatch(machine -> behind.equals(ways.get(machine)))) {
+                                .forEach((address, node) -> {
+                                    if (hosts.stream()
+                                            .anyMatch(nodeAddress -> node.equals(nodeAddresses.get(nodeAddress)))) {
                                         gone.add(subnet.beside(address));
                                     }
                                 })));
@@ -85,15 +88,16 @@ final class RemovedAddresses {
     }
 
     /** Returns the given transit addresses of nodes, together with the addresses of the tasks on those nodes. */
-    static SortedSet<Ipv4Address> behind(NodePicture picture, Collection<Ipv4Address> machines) {
-        var gone = new TreeSet<>(machines);
-        var nodes = picture.transit().orElseThrow().nodes();
-        for (var machine : machines) {
-            var way = String.valueOf(nodes.get(machine));
-            picture.endpoints()
+    static SortedSet<Ipv4Address> addressesOfNodes(NodePicture nodeState, Collection<Ipv4Address> hosts) {
+        var gone = new TreeSet<>(hosts);
+        var nodes = nodeState.transit().orElseThrow().nodes();
+        for (var nodeAddress : hosts) {
+            var route = String.valueOf(nodes.get(nodeAddress));
+            nodeState
+                    .endpoints()
                     .values()
-                    .forEach(tasks -> tasks.forEach((address, behind) -> {
-                        if (behind.equals(way)) {
+                    .forEach(tasks -> tasks.forEach((address, node) -> {
+                        if (node.equals(route)) {
                             gone.add(address);
                         }
                     }));

@@ -32,24 +32,24 @@ import java.util.stream.Stream;
 
 /** The published ports that this node serves, each with its tasks as they are reached from this node. */
 final class ServedPorts {
-    private final NodePicture picture;
+    private final NodePicture nodeState;
     private final Function<NetworkId, Optional<GatewayRank>> ranks;
 
-    /** {@code picture} must have been reduced by {@link LocalPortFilter}. */
-    ServedPorts(NodePicture picture) {
-        this(picture, _ -> Optional.empty());
+    /** {@code nodeState} must have been reduced by {@link LocalPortFilter}. */
+    ServedPorts(NodePicture nodeState) {
+        this(nodeState, _ -> Optional.empty());
     }
 
     /**
      * {@code ranks} ranks the networks as they exist in the engine, where they may have a different name or lack IPv6.
      */
-    ServedPorts(NodePicture picture, Function<NetworkId, Optional<GatewayRank>> ranks) {
+    ServedPorts(NodePicture nodeState, Function<NetworkId, Optional<GatewayRank>> ranks) {
         this.ranks = ranks;
-        this.picture = picture;
+        this.nodeState = nodeState;
     }
 
     List<Frontend> frontends() {
-        return picture.frontends().stream()
+        return nodeState.frontends().stream()
                 .flatMap(frontend -> published(frontend).stream()
                         .map(port -> new Frontend(
                                 port,
@@ -73,7 +73,7 @@ final class ServedPorts {
      * @param forwarding what the engine's firewall allows through to tasks
      */
     List<PortRules> rules(Set<PublishedPort> held, boolean direct, Forwarding forwarding) {
-        return picture.frontends().stream()
+        return nodeState.frontends().stream()
                 .flatMap(frontend -> published(frontend).stream()
                         .filter(ServedPorts::isOfFirewall)
                         .map(port -> rules(frontend, port, held.contains(port), direct, forwarding)))
@@ -88,7 +88,7 @@ final class ServedPorts {
      * @param held the ports that the daemon has bound
      */
     List<Ipv6Port> ipv6(Set<PublishedPort> held, Ipv6Addresses addresses) {
-        return picture.frontends().stream()
+        return nodeState.frontends().stream()
                 .filter(frontend -> !frontend.proxyProtocol())
                 .flatMap(frontend -> published(frontend).stream()
                         .filter(port -> port.address().isEmpty() && held.contains(port))
@@ -110,15 +110,15 @@ final class ServedPorts {
     }
 
     private Stream<Ipv6Address> here(io.stackctl.view.Frontend.Backend backend, Ipv6Addresses addresses) {
-        return Optional.ofNullable(picture.tasks().get(backend.task())).stream()
-                .flatMap(task -> answering(task).stream())
+        return Optional.ofNullable(nodeState.tasks().get(backend.task())).stream()
+                .flatMap(task -> defaultRouteAddress(task).stream())
                 .filter(given -> !isInternal(given))
                 .flatMap(given -> addresses.of(given.network(), given.address()).stream());
     }
 
     /** On encrypted and internal networks, nodes exchange responses only for tasks. */
     private Stream<Ipv6Address> elsewhere(io.stackctl.view.Frontend.Backend backend, Ipv6Addresses addresses) {
-        return picture.networks().values().stream()
+        return nodeState.networks().values().stream()
                 .filter(network -> network.subnet().contains(backend.address())
                         && !network.spec().internal()
                         && network.tunnel()
@@ -139,7 +139,7 @@ final class ServedPorts {
                 port.protocol().toString(),
                 port.address().filter(address -> !address.isAnyLocalAddress()).flatMap(ServedPorts::address),
                 port.port(),
-                held || picture.isHeldByOwnTask(frontend),
+                held || nodeState.isHeldByOwnTask(frontend),
                 // The kernel cannot insert a PROXY protocol header into a stream.
                 direct && reached && !frontend.proxyProtocol() ? everywhere : List.of(),
                 passedOnBy(frontend),
@@ -159,7 +159,8 @@ final class ServedPorts {
             case ALL -> true;
             case MARKED ->
                 Stream.concat(frontend.backends().stream(), frontend.leaving().stream())
-                        .flatMap(backend -> Optional.ofNullable(picture.tasks().get(backend.task())).stream())
+                        .flatMap(
+                                backend -> Optional.ofNullable(nodeState.tasks().get(backend.task())).stream())
                         .noneMatch(task -> task.addresses().stream().allMatch(this::isInternal));
             case NONE -> false;
         };
@@ -178,8 +179,8 @@ final class ServedPorts {
             return own.isEmpty() ? everywhere : targets(own);
         }
         return held
-                ? picture.transit().stream()
-                        .map(way -> new Target(way.own(), frontend.port()))
+                ? nodeState.transit().stream()
+                        .map(transit -> new Target(transit.own(), frontend.port()))
                         .toList()
                 : List.of();
     }
@@ -230,11 +231,12 @@ final class ServedPorts {
     }
 
     /** {@code guarded} is whether the node has a firewall. */
-    static Transit transit(NodePicture picture, boolean guarded) {
-        return picture.transit()
-                .map(way -> new Transit(
-                        Optional.of(Inet.of(way.own())),
-                        way.nodes().keySet().stream().map(Inet::of).collect(Collectors.toSet()),
+    static Transit transit(NodePicture nodeState, boolean guarded) {
+        return nodeState
+                .transit()
+                .map(transit -> new Transit(
+                        Optional.of(Inet.of(transit.own())),
+                        transit.nodes().keySet().stream().map(Inet::of).collect(Collectors.toSet()),
                         guarded))
                 .orElse(Transit.NONE);
     }
@@ -245,7 +247,7 @@ final class ServedPorts {
      */
     private List<Backend> backends(io.stackctl.view.Frontend frontend) {
         return frontend.backends().stream()
-                .flatMap(backend -> picture.tasks().containsKey(backend.task())
+                .flatMap(backend -> nodeState.tasks().containsKey(backend.task())
                         ? Stream.of(here(backend))
                         : backend.node().stream()
                                 .map(node -> new Backend(
@@ -265,14 +267,14 @@ final class ServedPorts {
 
     private List<Backend> here(List<io.stackctl.view.Frontend.Backend> backends) {
         return backends.stream()
-                .filter(backend -> picture.tasks().containsKey(backend.task()))
+                .filter(backend -> nodeState.tasks().containsKey(backend.task()))
                 .map(this::here)
                 .toList();
     }
 
     private Backend here(io.stackctl.view.Frontend.Backend backend) {
-        var address = Optional.ofNullable(picture.tasks().get(backend.task()))
-                .flatMap(this::answering)
+        var address = Optional.ofNullable(nodeState.tasks().get(backend.task()))
+                .flatMap(this::defaultRouteAddress)
                 .map(TaskAddress::address)
                 .orElse(backend.address());
         return backend(backend.task().task().value(), address, backend.port());
@@ -286,18 +288,18 @@ final class ServedPorts {
      * Returns the task's address on the network of its default route. A client ignores a response that comes from a
      * different address than the one it contacted.
      */
-    private Optional<TaskAddress> answering(TaskAssignment task) {
+    private Optional<TaskAddress> defaultRouteAddress(TaskAssignment task) {
         return task.addresses().stream().min(Comparator.comparing(given -> rank(given.network())));
     }
 
     private GatewayRank rank(NetworkId network) {
         return ranks.apply(network)
-                .or(() -> Optional.ofNullable(picture.networks().get(network)).map(GatewayRank::expected))
+                .or(() -> Optional.ofNullable(nodeState.networks().get(network)).map(GatewayRank::expected))
                 .orElseGet(() -> new GatewayRank(false, false, network.value()));
     }
 
     private boolean isInternal(TaskAddress given) {
-        return Optional.ofNullable(picture.networks().get(given.network()))
+        return Optional.ofNullable(nodeState.networks().get(given.network()))
                 .map(network -> network.spec().internal())
                 .orElse(false);
     }

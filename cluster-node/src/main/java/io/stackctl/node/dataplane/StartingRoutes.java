@@ -14,18 +14,18 @@ import java.util.TreeMap;
 
 /** Routes the virtual IP of a service without a healthy task to its starting tasks, for local tasks of the same stack. */
 final class StartingRoutes {
-    private final NodePicture picture;
+    private final NodePicture nodeState;
     private final HostIndex hosts;
 
-    StartingRoutes(NodePicture picture, HostIndex hosts) {
-        this.picture = picture;
+    StartingRoutes(NodePicture nodeState, HostIndex hosts) {
+        this.nodeState = nodeState;
         this.hosts = hosts;
     }
 
     /** Returns the routes by virtual IP. */
     Table<Ipv4Address, StartingTasks<Ipv4Address>> on(NetworkId network) {
-        var services = picture.services().getOrDefault(network, Table.empty());
-        var reachable = picture.endpoints().getOrDefault(network, Table.empty());
+        var services = nodeState.services().getOrDefault(network, Table.empty());
+        var reachable = nodeState.endpoints().getOrDefault(network, Table.empty());
         var starting = hosts.of(network).starting();
         var targets = new TreeMap<Ipv4Address, List<Ipv4Address>>();
         starting.forEach((address, host) -> host.virtualIp()
@@ -71,7 +71,7 @@ final class StartingRoutes {
      */
     private List<Ipv4Address> peers(NetworkId network, DnsHost target) {
         var all = hosts.of(network).all();
-        return picture.tasks().values().stream()
+        return nodeState.tasks().values().stream()
                 .flatMap(task -> task.addresses().stream())
                 .map(TaskAddress::address)
                 .filter(address -> all.get(address)

@@ -27,28 +27,28 @@ import java.util.function.Predicate;
  */
 /** Detects which lost nodes have an unreachable host, and reports the addresses whose connections can be reset. */
 final class UnreachableHosts {
-    private final Predicate<Ipv4Address> answers;
+    private final Predicate<Ipv4Address> responds;
     private final Consumer<SortedSet<Ipv4Address>> onGone;
     private final Consumer<SortedSet<Ipv6Address>> onGoneIpv6;
     private Optional<NodePicture> next = Optional.empty();
-    private boolean looking;
+    private boolean probing;
     /** Hosts already reported. Accessed only by the probing thread. */
     private final TreeSet<Ipv4Address> gone = new TreeSet<>();
 
     /**
-     * @param answers tests whether a host responds at its transit address
+     * @param responds tests whether a host responds at its transit address
      * @param onGone receives the addresses of unreachable hosts and of their tasks
      */
-    UnreachableHosts(Predicate<Ipv4Address> answers, Consumer<SortedSet<Ipv4Address>> onGone) {
-        this(answers, onGone, _ -> {});
+    UnreachableHosts(Predicate<Ipv4Address> responds, Consumer<SortedSet<Ipv4Address>> onGone) {
+        this(responds, onGone, _ -> {});
     }
 
     /** {@code onGoneIpv6} receives the IPv6 addresses of those tasks. */
     UnreachableHosts(
-            Predicate<Ipv4Address> answers,
+            Predicate<Ipv4Address> responds,
             Consumer<SortedSet<Ipv4Address>> onGone,
             Consumer<SortedSet<Ipv6Address>> onGoneIpv6) {
-        this.answers = answers;
+        this.responds = responds;
         this.onGone = onGone;
         this.onGoneIpv6 = onGoneIpv6;
     }
@@ -57,43 +57,43 @@ final class UnreachableHosts {
      * Probes in the background, because probing can be slow. A host that still responds is probed again on the next
      * call.
      */
-    void look(NodePicture picture) {
-        if (begins(picture)) {
+    void probeSoon(NodePicture nodeState) {
+        if (begins(nodeState)) {
             Thread.ofVirtual().name("lost-machines").start(this::run);
         }
     }
 
-    private synchronized boolean begins(NodePicture picture) {
-        next = Optional.of(picture);
-        boolean begins = !looking;
-        looking = true;
+    private synchronized boolean begins(NodePicture nodeState) {
+        next = Optional.of(nodeState);
+        boolean begins = !probing;
+        probing = true;
         return begins;
     }
 
     /** Whether all requested probes have finished. */
     synchronized boolean isIdle() {
-        return !looking;
+        return !probing;
     }
 
     private synchronized Optional<NodePicture> take() {
         var taken = next;
         next = Optional.empty();
-        looking = taken.isPresent();
+        probing = taken.isPresent();
         return taken;
     }
 
     private void run() {
-        for (var picture = take(); picture.isPresent(); picture = take()) {
+        for (var nodeState = take(); nodeState.isPresent(); nodeState = take()) {
             var lost = new TreeSet<Ipv4Address>(
-                    picture.get().transit().map(Transit::down).orElse(Collections.emptySortedSet()));
+                    nodeState.get().transit().map(Transit::down).orElse(Collections.emptySortedSet()));
             gone.retainAll(lost);
             lost.removeAll(gone);
-            picture.get().transit().ifPresent(transit -> lost.remove(transit.own()));
+            nodeState.get().transit().ifPresent(transit -> lost.remove(transit.own()));
             var silent = silent(lost);
             gone.addAll(silent);
             if (!silent.isEmpty()) {
-                onGone.accept(RemovedAddresses.behind(picture.get(), silent));
-                onGoneIpv6.accept(RemovedAddresses.ipv6Behind(picture.get(), silent));
+                onGone.accept(RemovedAddresses.addressesOfNodes(nodeState.get(), silent));
+                onGoneIpv6.accept(RemovedAddresses.ipv6AddressesOfNodes(nodeState.get(), silent));
             }
         }
     }
@@ -102,7 +102,7 @@ final class UnreachableHosts {
         var silent = Collections.synchronizedSortedSet(new TreeSet<Ipv4Address>());
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             lost.forEach(node -> threads.execute(() -> {
-                if (!answers.test(node)) {
+                if (!responds.test(node)) {
                     silent.add(node);
                 }
             }));
@@ -111,7 +111,7 @@ final class UnreachableHosts {
     }
 
     /** A live host either accepts or refuses the connection, whether or not its daemon is running. */
-    static boolean answers(Ipv4Address node) {
+    static boolean responds(Ipv4Address node) {
         try (var socket = new Socket()) {
             socket.connect(
                     new InetSocketAddress(Inet.of(node), ProbeLimits.PORT), (int) ProbeLimits.CONNECT.toMillis());

@@ -7,7 +7,7 @@ public interface ContainerOperations {
     /** The type of a file. */
     enum Kind {
         FILE,
-        FOLDER
+        DIRECTORY
     }
 
     /** Starts a command in the running container. */
@@ -17,13 +17,13 @@ public interface ContainerOperations {
     ContainerCommand attach(boolean input) throws RuntimeFailure;
 
     /** Returns the type of the file at a path, following symbolic links; empty if it does not exist. */
-    Optional<Kind> look(String path) throws RuntimeFailure;
+    Optional<Kind> fileKind(String path) throws RuntimeFailure;
 
     /** Streams the file or directory at a path as a tar archive. */
     ContainerCommand take(String path) throws RuntimeFailure;
 
     /** Extracts the tar archive written to the result into an existing directory. */
-    ContainerCommand put(String folder) throws RuntimeFailure;
+    ContainerCommand put(String directory) throws RuntimeFailure;
 
     /** Returns the running container's current resource usage. */
     ContainerUsage usage() throws RuntimeFailure;

@@ -55,7 +55,7 @@ public final class EngineLimits {
     public static final Duration EXIT_CODE = Duration.ofSeconds(10);
 
     /** The poll interval for the exit code. */
-    public static final Duration EXIT_CODE_LOOK = Duration.ofMillis(20);
+    public static final Duration EXIT_CODE_POLL = Duration.ofMillis(20);
 
     /** The maximum number of symbolic links followed in a container. */
     public static final int LINKS = 16;

@@ -42,9 +42,9 @@ public final class EngineReader {
      * Returns whether the engine lists this security option, as in {@code ["name=seccomp,profile=default",
      * "name=selinux"]}.
      */
-    public static boolean confinedBy(JsonNode info, String way) {
+    public static boolean confinedBy(JsonNode info, String location) {
         for (var option : info.path("SecurityOptions")) {
-            if (List.of(option.asString("").split(",", -1)).contains("name=" + way)) {
+            if (List.of(option.asString("").split(",", -1)).contains("name=" + location)) {
                 return true;
             }
         }

@@ -5,10 +5,10 @@ import java.time.Duration;
 /** Limits for registry lookups and credentials. */
 public final class RegistryLimits {
     /** The timeout for resolving an image name at a registry. */
-    public static final Duration ANSWER = Duration.ofSeconds(5);
+    public static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(5);
 
     /** The maximum length of a registry's error message, in characters. */
-    public static final int WORDS = 240;
+    public static final int MESSAGE_LENGTH = 240;
 
     /** The minimum time between lookups of an image that the node already has. Registries limit request rates. */
     public static final Duration FRESH = Duration.ofMinutes(1);

@@ -46,7 +46,7 @@ public final class RemoteEngineApi {
     private final Thread thread = Thread.ofVirtual().name("docker-tools").unstarted(this::run);
     private Optional<ServerCertificate> shown = Optional.empty();
     private Optional<RemoteApiPort> port = Optional.empty();
-    private String told = "";
+    private String message = "";
 
     /**
      * The server certificate presented to clients.
@@ -64,11 +64,13 @@ public final class RemoteEngineApi {
 
     /** Starts serving if the daemon is configured to. Serving stops when the node stops being a manager. */
     public static void serve(NodeConfig config, Membership member, Optional<EngineApi> api) {
-        if (config.tools().isPresent() && api.isPresent() && member.manager().isPresent()) {
-            var tools = new RemoteEngineApi(
-                    config.tools().get(), member, member.manager().get(), api.get());
-            member.beforeEnd(tools::close);
-            tools.thread.start();
+        if (config.dockerApi().isPresent()
+                && api.isPresent()
+                && member.manager().isPresent()) {
+            var remoteApi = new RemoteEngineApi(
+                    config.dockerApi().get(), member, member.manager().get(), api.get());
+            member.beforeEnd(remoteApi::close);
+            remoteApi.thread.start();
         }
     }
 
@@ -106,13 +108,13 @@ public final class RemoteEngineApi {
                         "serving the Docker Engine API to remote clients on port {}",
                         port.get().port());
             }
-            told = "";
+            message = "";
             return Duration.ZERO;
         } catch (TrustException | IOException failure) {
             var reason = String.valueOf(failure.getMessage());
-            if (!reason.equals(told)) {
+            if (!reason.equals(message)) {
                 LOG.warn("cannot serve the Docker Engine API to remote clients: {}; retrying", reason);
-                told = reason;
+                message = reason;
             }
             return TrustLimits.RENEW_RETRY_FIRST;
         }

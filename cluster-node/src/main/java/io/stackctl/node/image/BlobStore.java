@@ -120,7 +120,7 @@ public final class BlobStore {
                     "unfinished pushes have left " + unrecorded + " layers, which are deleted after "
                             + BlobLimits.ABANDONED.toHours() + " hours");
         }
-        DurableFiles.createPrivateFolder(directory);
+        DurableFiles.createPrivateDirectory(directory);
         requireRoom(offset, Math.max(offset, leastSize) - offset);
         var file = FileChannel.open(
                 partial(digest), StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
@@ -239,7 +239,7 @@ public final class BlobStore {
             Files.move(partial(digest), file(digest), StandardCopyOption.ATOMIC_MOVE);
             hold(digest);
         }
-        DurableFiles.syncFolder(directory);
+        DurableFiles.syncDirectory(directory);
     }
 
     /** Deletes an unfinished blob. */

@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 /** Merges the lines of several logs in timestamp order. A source that is far ahead of the reader blocks. */
 public final class MergedLines implements AutoCloseable {
     private final int capacity;
-    private final Optional<Duration> patience;
+    private final Optional<Duration> timeout;
     private final Map<Integer, Source> sources = new TreeMap<>();
     private int opened;
     private boolean closed;
@@ -36,11 +36,11 @@ public final class MergedLines implements AutoCloseable {
      * Creates a merger with no sources.
      *
      * @param capacity the maximum buffered lines per source; long lines count as several
-     * @param patience how long a line waits for earlier lines; empty to wait indefinitely
+     * @param timeout how long a line waits for earlier lines; empty to wait indefinitely
      */
-    public MergedLines(int capacity, Optional<Duration> patience) {
+    public MergedLines(int capacity, Optional<Duration> timeout) {
         this.capacity = capacity;
-        this.patience = patience;
+        this.timeout = timeout;
     }
 
     /** Returns how many lines this line counts as, so that the buffer is bounded in bytes as well as lines. */
@@ -111,7 +111,7 @@ public final class MergedLines implements AutoCloseable {
         if (!sources.isEmpty() && sources.values().stream().noneMatch(source -> source.lines.isEmpty())) {
             return Optional.of(0L);
         }
-        return patience.flatMap(most -> untilOver(most.toNanos(), now));
+        return timeout.flatMap(most -> untilOver(most.toNanos(), now));
     }
 
     private Optional<Long> untilOver(long most, long now) {

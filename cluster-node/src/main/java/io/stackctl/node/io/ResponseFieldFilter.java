@@ -29,11 +29,11 @@ public final class ResponseFieldFilter implements ServerInterceptor {
         return new SimpleForwardingServerCall<>(call) {
             @Override
             @SuppressWarnings("unchecked") // Removing fields does not change the message's type.
-            public void sendMessage(R answer) {
+            public void sendMessage(R response) {
                 super.sendMessage(
-                        answer instanceof Message message
+                        response instanceof Message message
                                 ? (R) FieldFormats.without(DataLossWarnings.added(message, known), known)
-                                : answer);
+                                : response);
             }
         };
     }

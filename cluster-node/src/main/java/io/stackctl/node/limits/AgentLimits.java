@@ -16,7 +16,7 @@ public final class AgentLimits {
     private AgentLimits() {}
 
     /** Maximum unanswered heartbeats tracked per session. The leader responds to the newest. */
-    public static final int BEATS_UNANSWERED = 64;
+    public static final int UNACKNOWLEDGED_HEARTBEATS = 64;
 
     /** A lease that was not renewed for this long may be blocking tasks, so they are checked when it is renewed. */
     public static final Duration LEASE_REVIVED = Duration.ofSeconds(3);
@@ -31,7 +31,7 @@ public final class AgentLimits {
     public static final Duration OWN_TRAFFIC = io.stackctl.cluster.Limits.ACKNOWLEDGE_WITHIN;
 
     /** Poll interval for tasks with an expired lease, until they have stopped. */
-    public static final Duration LEASE_LOOK = Duration.ofMillis(500);
+    public static final Duration LEASE_POLL = Duration.ofMillis(500);
 
     /** How long a starting daemon waits for tasks to stop whose lease expired while it was down. */
     public static final Duration LEASE_OVERDUE = Duration.ofSeconds(5);
@@ -40,10 +40,10 @@ public final class AgentLimits {
      * On a returning node, how long a stale container may take to stop, beyond its stop grace period, before other
      * tasks start alongside it.
      */
-    public static final Duration STALE_TASK_PATIENCE = Duration.ofSeconds(30);
+    public static final Duration STALE_TASK_TIMEOUT = Duration.ofSeconds(30);
 
     /** How often a returning node checks that its engine still responds, while stale containers are stopping. */
-    public static final Duration STALE_TASK_LOOK = Duration.ofSeconds(5);
+    public static final Duration STALE_TASK_POLL = Duration.ofSeconds(5);
 
     /**
      * How long an engine may be unresponsive before its tasks without a process are rescheduled. An engine upgrade
@@ -58,10 +58,10 @@ public final class AgentLimits {
     public static final int RENDERED_BYTES = 4 << 20;
 
     /** Shortest interval between checks of a task that is not listening on its published port. */
-    public static final Duration LISTEN_LOOK = Duration.ofMillis(10);
+    public static final Duration LISTEN_POLL = Duration.ofMillis(10);
 
     /** Longest interval between those checks, and therefore the longest that a warning outlives its cause. */
-    public static final Duration LISTEN_LOOK_LONGEST = Duration.ofMinutes(1);
+    public static final Duration LISTEN_POLL_LONGEST = Duration.ofMinutes(1);
 
     /** How long an application may take to listen before its task reports what it is waiting for. */
     public static final Duration LISTEN_SILENCE = Duration.ofSeconds(3);
@@ -70,7 +70,7 @@ public final class AgentLimits {
      * How long a task without a health check is kept out of service while it is not listening. Even slow applications
      * start sooner.
      */
-    public static final Duration LISTEN_PATIENCE = Duration.ofSeconds(30);
+    public static final Duration LISTEN_TIMEOUT = Duration.ofSeconds(30);
 
     /** Delay before the node sweeps for orphaned resources, after a change that leaves nothing behind. */
     public static final Duration SWEEP_LATER = Duration.ofSeconds(10);
@@ -82,7 +82,7 @@ public final class AgentLimits {
     public static final Duration START_WAIT_REPORT = Duration.ofSeconds(5);
 
     /** How long after its stop grace period a container that cannot be stopped is abandoned, unless it may write data. */
-    public static final Duration STOP_PATIENCE = Duration.ofSeconds(30);
+    public static final Duration KILL_TIMEOUT = Duration.ofSeconds(30);
 
     /** How often an engine call is attempted before the task fails with its error. */
     public static final int ENGINE_TRIES = 5;
@@ -94,7 +94,7 @@ public final class AgentLimits {
     public static final int REPORTS_PER_MESSAGE = 1_000;
 
     /** Stop grace period of a container whose task the managers no longer know. */
-    public static final Duration STRANGER_GRACE = Duration.ofSeconds(10);
+    public static final Duration UNKNOWN_TASK_GRACE = Duration.ofSeconds(10);
 
     /** Stop grace period of a container that was started manually although its task is not supposed to run. */
     public static final Duration MANUAL_START_GRACE = Duration.ofSeconds(2);

@@ -7,7 +7,7 @@ public final class ClientLimits {
     private ClientLimits() {}
 
     /** How long a manager may take to learn of a client certificate that another manager issued. */
-    public static final Duration NEWS = Duration.ofSeconds(3);
+    public static final Duration CERTIFICATE_REPLICATION = Duration.ofSeconds(3);
 
     /** Maximum lifetime of a client certificate. */
     public static final Duration LIFE = Duration.ofDays(366);
@@ -19,7 +19,7 @@ public final class ClientLimits {
     public static final int CERTIFICATES = 1_000;
 
     /** How long a manager may take to respond to a diagnostic query. */
-    public static final Duration DIAGNOSIS_ANSWER = Duration.ofSeconds(2);
+    public static final Duration DIAGNOSIS_TIMEOUT = Duration.ofSeconds(2);
 
     /** Maximum number of hops that a diagnostic query is forwarded. */
     public static final int DIAGNOSIS_DEPTH = 2;

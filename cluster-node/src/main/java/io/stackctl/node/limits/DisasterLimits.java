@@ -40,7 +40,7 @@ public final class DisasterLimits {
     public static final Duration MANAGER_SHUT_OUT = Duration.ofDays(36_500);
 
     /** How long a manager has to respond to the leader before it counts as unreachable. */
-    public static final Duration MANAGER_ANSWER = Duration.ofSeconds(1);
+    public static final Duration MANAGER_TIMEOUT = Duration.ofSeconds(1);
 
     /** How long a leaving manager may take to list the remaining managers. */
     public static final Duration MANAGERS_LISTED = Duration.ofSeconds(8);
@@ -49,7 +49,7 @@ public final class DisasterLimits {
     public static final Duration RECOVER_WATCH = Duration.ofSeconds(5);
 
     /** Timeout of each quorum check during that wait. */
-    public static final Duration RECOVER_LOOK = Duration.ofSeconds(1);
+    public static final Duration RECOVERY_CHECK_TIMEOUT = Duration.ofSeconds(1);
 
     /**
      * Stop grace period when a locked manager leaves, since it cannot read each container's own setting. This is

@@ -28,7 +28,7 @@ public final class Limits {
     public static final Duration CLIENT_SILENCE = Duration.ofSeconds(20);
 
     /** How long a client has to respond to a keepalive ping before it is disconnected and loses its locks. */
-    public static final Duration CLIENT_ANSWER = Duration.ofSeconds(20);
+    public static final Duration CLIENT_PING_TIMEOUT = Duration.ofSeconds(20);
 
     /** Maximum message size in bytes. The largest message is a deploy with many large configs. */
     public static final int MESSAGE_BYTES = 64 << 20;

@@ -15,7 +15,7 @@ public final class PollIntervals {
     public static final Duration FRESH = Duration.ofSeconds(5);
 
     /** Timeout of a client's long poll for a newer revision. */
-    public static final Duration NEWS = Duration.ofSeconds(15);
+    public static final Duration LONG_POLL = Duration.ofSeconds(15);
 
     /** Poll interval while waiting for a leader. */
     public static final Duration LEADER = Duration.ofMillis(20);
@@ -24,7 +24,7 @@ public final class PollIntervals {
     public static final Duration RAFT = Duration.ofMillis(10);
 
     /** Delay with which voters, connections and locks follow state changes. */
-    public static final Duration CALM = Duration.ofMillis(25);
+    public static final Duration STATE_CHANGE_DELAY = Duration.ofMillis(25);
 
     /** How long a node's session pauses after a revision with no changes for the node. */
     public static final Duration IDLE = Duration.ofMillis(10);

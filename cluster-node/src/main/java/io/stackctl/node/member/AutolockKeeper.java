@@ -105,7 +105,7 @@ final class AutolockKeeper implements AutoCloseable {
                 last = state.revision();
                 // A starting manager replays old entries, whose lock settings must not be applied.
                 if (!settled(state) && store.awaitFresh()) {
-                    follow(manager.state());
+                    apply(manager.state());
                 }
                 if (keys.hasOlder() && System.nanoTime() - tried >= MemberLimits.KEY_STEP.toNanos()) {
                     tried = System.nanoTime();
@@ -131,7 +131,7 @@ final class AutolockKeeper implements AutoCloseable {
     }
 
     /** Applies the lock setting of this state, which must be up to date. The change is on disk when this returns. */
-    synchronized void follow(ClusterState state) {
+    synchronized void apply(ClusterState state) {
         if (state.trust().isEmpty()) {
             return;
         }

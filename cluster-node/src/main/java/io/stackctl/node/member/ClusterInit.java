@@ -99,9 +99,9 @@ public final class ClusterInit {
                 ? Trust.CERTIFICATE_LIFE
                 : Duration.ofSeconds(request.getCertificateLifeSeconds());
         int history = request.hasTaskHistory() ? request.getTaskHistory() : DEFAULT_TASK_HISTORY;
-        var trouble = ClusterRequests.trouble(Optional.of(history), Optional.of(down), Optional.of(life));
-        if (trouble.isPresent()) {
-            throw invalid(trouble.get());
+        var problem = ClusterRequests.problem(Optional.of(history), Optional.of(down), Optional.of(life));
+        if (problem.isPresent()) {
+            throw invalid(problem.get());
         }
         var pools = pools(request, besideSwarm);
         int dataPathPort = request.getDataPathPort() == 0 ? ClusterSettings.DATA_PATH_PORT : request.getDataPathPort();
@@ -183,20 +183,21 @@ public final class ClusterInit {
      * Never fails if no range is specified: if no candidate is free, the default is used and {@code doctor} reports the
      * conflict.
      */
-    static Subnet dataPathRange(InitClusterRequest request, List<Subnet> pools, HostNetworks machine)
+    static Subnet dataPathRange(InitClusterRequest request, List<Subnet> pools, HostNetworks hostNetworks)
             throws StatusException {
         if (request.getDataPathRange().isEmpty()) {
             return DATA_PATH_RANGES.stream()
-                    .filter(range -> DataPathCheck.ofNew(pools, machine, range).isEmpty())
+                    .filter(range ->
+                            DataPathCheck.ofNew(pools, hostNetworks, range).isEmpty())
                     .findFirst()
                     .orElse(ClusterSettings.DATA_PATH_RANGE);
         }
         var range = Subnet.parse(request.getDataPathRange())
                 .orElseThrow(() -> invalid(
                         "invalid range " + request.getDataPathRange() + ": use CIDR notation, such as 198.19.0.0/16"));
-        var trouble = DataPathCheck.ofNew(pools, machine, range);
-        if (trouble.isPresent()) {
-            throw invalid(trouble.get());
+        var problem = DataPathCheck.ofNew(pools, hostNetworks, range);
+        if (problem.isPresent()) {
+            throw invalid(problem.get());
         }
         return range;
     }

@@ -47,8 +47,9 @@ public final class ClusterJoin {
         var availability = NodeCodec.toMessage(ClusterInit.availability(request.getAvailability()));
         try {
             NodeEndpoint.check(listen);
-            var wish = new JoinClient.JoinParameters(ids.next(), token, availability, Host.name(), address.toString());
-            var joined = new JoinClient(loops, InstantSource.system()).join(wish, managers);
+            var parameters =
+                    new JoinClient.JoinParameters(ids.next(), token, availability, Host.name(), address.toString());
+            var joined = new JoinClient(loops, InstantSource.system()).join(parameters, managers);
             var certificate = joined.credentials().certificate();
             var identity = new NodeIdentity(certificate.cluster(), certificate.node(), 1, listen, address, dataPath);
             new CertificateFiles(config.dataDirectory().resolve(Membership.CERTIFICATES)).write(joined.credentials());
@@ -74,14 +75,14 @@ public final class ClusterJoin {
         var token = JoinToken.parse(request.getToken()).orElseThrow(() -> invalid("invalid join token"));
         var managers = managers(request);
         try {
-            var wish = new JoinClient.JoinParameters(
+            var parameters = new JoinClient.JoinParameters(
                     ids.next(),
                     token,
                     NodeAvailabilityMessage.NODE_AVAILABILITY_UNSPECIFIED,
                     Host.name(),
                     "",
                     Optional.of(ended));
-            var joined = new JoinClient(loops, InstantSource.system()).join(wish, managers);
+            var joined = new JoinClient(loops, InstantSource.system()).join(parameters, managers);
             keep(managers, joined.managers());
             files.write(joined.credentials());
             return joined.warning();
@@ -103,10 +104,10 @@ public final class ClusterJoin {
      * Also saves the addresses that the user specified, because the state may not have a moved manager's new address
      * yet.
      */
-    private void keep(List<PeerAddress> named, List<PeerAddress> told) throws IOException {
+    private void keep(List<PeerAddress> named, List<PeerAddress> announced) throws IOException {
         KnownManagers.write(
                 config.dataDirectory().resolve(Membership.MANAGERS),
-                Stream.concat(told.stream(), named.stream()).distinct().toList());
+                Stream.concat(announced.stream(), named.stream()).distinct().toList());
     }
 
     private static List<PeerAddress> managers(JoinClusterRequest request) throws StatusException {

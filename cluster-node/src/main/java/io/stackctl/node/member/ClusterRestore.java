@@ -50,20 +50,20 @@ public final class ClusterRestore {
     }
 
     private Restored written(Restored restored) throws StoreException {
-        var folder = config.dataDirectory();
+        var directory = config.dataDirectory();
         // Without an identity, any existing files are left over from an incomplete attempt.
-        DataFiles.wipe(folder);
+        DataFiles.wipe(directory);
         var identity = restored.identity;
         try {
             RestoredLog.write(
-                    folder.resolve(Membership.RAFT),
+                    directory.resolve(Membership.RAFT),
                     new Peer(identity.node(), identity.incarnation()),
                     restored.cluster.state());
             // Write the identity last, so that a directory with an identity is always complete.
-            identity.write(folder);
+            identity.write(directory);
             return restored;
         } catch (StoreException failed) {
-            DataFiles.wipe(folder);
+            DataFiles.wipe(directory);
             throw failed;
         }
     }

@@ -39,17 +39,17 @@ public final class DaemonService extends DaemonGrpc.DaemonImplBase {
 
     @Override
     public void status(DaemonStatusRequest request, StreamObserver<DaemonStatusReply> observer) {
-        answer(observer, operations::status);
+        respond(observer, operations::status);
     }
 
     @Override
     public void initCluster(InitClusterRequest request, StreamObserver<InitClusterReply> observer) {
-        answer(observer, () -> operations.init(request));
+        respond(observer, () -> operations.init(request));
     }
 
     @Override
     public void joinCluster(JoinClusterRequest request, StreamObserver<JoinClusterReply> observer) {
-        answer(observer, () -> operations.join(request));
+        respond(observer, () -> operations.join(request));
     }
 
     @Override
@@ -71,12 +71,12 @@ public final class DaemonService extends DaemonGrpc.DaemonImplBase {
 
     @Override
     public void recoverCluster(RecoverClusterRequest request, StreamObserver<RecoverClusterReply> observer) {
-        answer(observer, () -> operations.recover(request));
+        respond(observer, () -> operations.recover(request));
     }
 
     @Override
     public void leaveCluster(LeaveClusterRequest request, StreamObserver<LeaveClusterReply> observer) {
-        answer(observer, () -> {
+        respond(observer, () -> {
             var left = operations.leave(request.getForce());
             return LeaveClusterReply.newBuilder().addAllWarnings(left).build();
         });
@@ -84,7 +84,7 @@ public final class DaemonService extends DaemonGrpc.DaemonImplBase {
 
     @Override
     public void unlockCluster(UnlockClusterRequest request, StreamObserver<UnlockClusterReply> observer) {
-        answer(observer, () -> {
+        respond(observer, () -> {
             operations.unlock(request.getUnlockKey());
             return UnlockClusterReply.getDefaultInstance();
         });
@@ -92,15 +92,15 @@ public final class DaemonService extends DaemonGrpc.DaemonImplBase {
 
     @Override
     public void moveNode(MoveNodeRequest request, StreamObserver<MoveNodeReply> observer) {
-        answer(observer, () -> operations.move(request));
+        respond(observer, () -> operations.move(request));
     }
 
     private interface Work<R> {
         R run() throws StoreException, StatusException, InterruptedException;
     }
 
-    private static <R> void answer(StreamObserver<R> observer, Work<R> work) {
-        Replies.answer(observer, () -> {
+    private static <R> void respond(StreamObserver<R> observer, Work<R> work) {
+        Replies.respond(observer, () -> {
             try {
                 return work.run();
             } catch (StoreException e) {

@@ -54,8 +54,8 @@ public final class Departures implements AutoCloseable {
     public boolean resume() throws StoreException {
         former = FormerNode.find(config, engines);
         former.ifPresent(node -> {
-            LOG.warn("{}", node.told());
-            services.shut(node.told());
+            LOG.warn("{}", node.message());
+            services.shut(node.message());
             keepTrying(Duration.ZERO);
         });
         return former.isPresent();
@@ -68,7 +68,7 @@ public final class Departures implements AutoCloseable {
     /** Returns a message if the node was removed or its cleanup is incomplete. */
     public Optional<String> problem() {
         return former.filter(node -> node.removed() || !left.isEmpty())
-                .map(node -> node.told() + (left.isEmpty() ? "" : " Cleanup is incomplete: " + text(left)));
+                .map(node -> node.message() + (left.isEmpty() ? "" : " Cleanup is incomplete: " + text(left)));
     }
 
     /** Durably records that the node has departed. Its containers may still exist. */
@@ -76,7 +76,7 @@ public final class Departures implements AutoCloseable {
         new Departure(reason, InstantSource.system().instant()).write(config.dataDirectory());
         former = FormerNode.find(config, engines);
         left = List.of();
-        services.shut(former.orElseThrow().told());
+        services.shut(former.orElseThrow().message());
     }
 
     /**
@@ -126,12 +126,12 @@ public final class Departures implements AutoCloseable {
      *
      * @throws StatusException if the former membership cannot be cleaned up, with the reason
      */
-    public void makeRoom() throws StoreException, StatusException {
+    public void finishCleanup() throws StoreException, StatusException {
         if (former.isEmpty()) {
             return;
         }
         if (former.get().keepsLog()) {
-            throw DaemonRefusals.of(former.get().told());
+            throw DaemonRefusals.of(former.get().message());
         }
         var _ = finish(DisasterLimits.LOCKED_LEAVE_GRACE, false, true);
     }

@@ -11,7 +11,7 @@ import java.util.function.Function;
 /** Reports the status of the host's engine. */
 final class EngineStatus {
     /** A placeholder owner for a host that is in no cluster. */
-    private static final Owner NOBODY = new Owner(new ClusterId("none"), new NodeId("none"));
+    private static final Owner NO_OWNER = new Owner(new ClusterId("none"), new NodeId("none"));
 
     private EngineStatus() {}
 
@@ -25,7 +25,7 @@ final class EngineStatus {
 
     /** Returns whether the engine is in swarm mode; false if it is unreachable. */
     static boolean isInDockerSwarm(Function<Owner, ContainerRuntime> engines) {
-        try (var runtime = engines.apply(NOBODY)) {
+        try (var runtime = engines.apply(NO_OWNER)) {
             return runtime.describe().swarm();
         } catch (RuntimeFailure _) {
             return false;
@@ -34,7 +34,7 @@ final class EngineStatus {
 
     /** For a host that is in no cluster, so that engine problems are visible before it joins. */
     static void add(DaemonStatusReply.Builder reply, Function<Owner, ContainerRuntime> engines) {
-        try (var runtime = engines.apply(NOBODY)) {
+        try (var runtime = engines.apply(NO_OWNER)) {
             add(reply, runtime);
         }
     }

@@ -104,7 +104,7 @@ record FormerNode(
     }
 
     /** Returns the message for clients that call this host. */
-    String told() {
+    String message() {
         return removed()
                 ? "This node was removed from its swarm (" + departure.at().truncatedTo(ChronoUnit.SECONDS)
                         + "), and its tasks are being shut down. "

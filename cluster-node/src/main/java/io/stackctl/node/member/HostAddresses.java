@@ -38,20 +38,21 @@ public final class HostAddresses {
     /**
      * Resolves the advertise address.
      *
-     * @param said the user's address or interface, with an optional port; empty to choose automatically
+     * @param message the user's address or interface, with an optional port; empty to choose automatically
      * @param listen the listen address, which supplies the default port, and the default host if it is a specific
      *     address
      */
-    static PeerAddress advertised(String said, PeerAddress listen) throws InvalidAddressException {
-        if (said.isEmpty()) {
+    static PeerAddress advertised(String message, PeerAddress listen) throws InvalidAddressException {
+        if (message.isEmpty()) {
             return new PeerAddress(isOne(listen.host()) ? listen.host() : chosen(), listen.port());
         }
-        var parsed = PeerAddress.parse(said).filter(address -> !address.host().isEmpty());
+        var parsed =
+                PeerAddress.parse(message).filter(address -> !address.host().isEmpty());
         if (parsed.isEmpty()) {
-            throw new InvalidAddressException("invalid advertise address " + said
+            throw new InvalidAddressException("invalid advertise address " + message
                     + ": expected an IP address or interface, with an optional :PORT");
         }
-        boolean withPort = said.matches(".*[^:]:\\d+") || said.matches("\\[.*]:\\d+");
+        boolean withPort = message.matches(".*[^:]:\\d+") || message.matches("\\[.*]:\\d+");
         var address = withPort ? parsed.get() : new PeerAddress(parsed.get().host(), listen.port());
         if (!isOne(address.host()) && !face(address.host()).isEmpty()) {
             return address.withHost(of(address.host()));
@@ -68,12 +69,12 @@ public final class HostAddresses {
      * Resolves the listen address from an address or interface with an optional port. Empty means all addresses and
      * Docker's default port.
      */
-    static PeerAddress listening(String said) throws InvalidAddressException {
-        if (said.isEmpty()) {
+    static PeerAddress listening(String message) throws InvalidAddressException {
+        if (message.isEmpty()) {
             return new PeerAddress("0.0.0.0", PeerAddress.DEFAULT_PORT);
         }
-        var parsed = PeerAddress.parse(said)
-                .orElseThrow(() -> new InvalidAddressException("invalid listen address " + said
+        var parsed = PeerAddress.parse(message)
+                .orElseThrow(() -> new InvalidAddressException("invalid listen address " + message
                         + ": expected an IP address or interface, with an optional :PORT"));
         if (parsed.host().isEmpty()) {
             return parsed.withHost("0.0.0.0");
@@ -85,20 +86,20 @@ public final class HostAddresses {
      * Validates the data path address: a host address, or an interface whose address may change later. Empty means the
      * advertise address, which is also the only address that the host need not have, as behind NAT.
      */
-    static String dataPath(String said, PeerAddress advertised) throws InvalidAddressException {
-        if (said.isEmpty()) {
+    static String dataPath(String message, PeerAddress advertised) throws InvalidAddressException {
+        if (message.isEmpty()) {
             return "";
         }
-        var address = face(said).isEmpty() ? said : of(said);
+        var address = face(message).isEmpty() ? message : of(message);
         if (!isOne(address) || all().stream().noneMatch(own -> own.address.equals(address))) {
-            if (said.equals(advertised.host()) && Ipv4Address.parse(said).isPresent()) {
+            if (message.equals(advertised.host()) && Ipv4Address.parse(message).isPresent()) {
                 return "";
             }
             throw new InvalidAddressException(
-                    "invalid data path address " + said
+                    "invalid data path address " + message
                             + ": specify an IPv4 address or interface name of this host; behind NAT, pass the public address as --advertise-addr");
         }
-        return said;
+        return message;
     }
 
     private static boolean isOne(String host) {

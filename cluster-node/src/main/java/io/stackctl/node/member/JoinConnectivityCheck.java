@@ -5,9 +5,9 @@ import io.grpc.StatusRuntimeException;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.node.agent.link.ManagerChannels;
 import io.stackctl.wire.proto.AgentsGrpc;
-import io.stackctl.wire.proto.NodeWayMessage;
+import io.stackctl.wire.proto.NodePathMessage;
 import io.stackctl.wire.proto.ProbeNodesReply;
-import io.stackctl.wire.proto.ProbeOwnWaysRequest;
+import io.stackctl.wire.proto.ProbeOwnPathsRequest;
 import io.stackctl.wire.proto.ProbedNodeMessage;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -34,17 +34,17 @@ final class JoinConnectivityCheck {
     /** Returns a warning for the operator; empty if connectivity works or cannot be checked now. */
     Optional<String> warning() throws InterruptedException {
         long end = System.nanoTime() + MemberLimits.FIRST_PACKETS.toNanos();
-        long known = System.nanoTime() + MemberLimits.FIRST_PICTURE.toNanos();
+        long known = System.nanoTime() + MemberLimits.FIRST_STATE_WAIT.toNanos();
         var warning = Optional.<String>empty();
         while (System.nanoTime() - end < 0) {
             var there = others.get();
             if (there.equals(Optional.of(false)) || (there.isEmpty() && System.nanoTime() - known > 0)) {
                 return Optional.empty();
             }
-            var found = there.isPresent() ? ask() : Optional.<ProbeNodesReply>empty();
+            var found = there.isPresent() ? requestProbe() : Optional.<ProbeNodesReply>empty();
             if (found.isPresent()) {
                 warning = text(found.get());
-                if (warning.isEmpty() && found.get().getWaysCount() > 0) {
+                if (warning.isEmpty() && found.get().getPathsCount() > 0) {
                     return Optional.empty();
                 }
             }
@@ -53,18 +53,18 @@ final class JoinConnectivityCheck {
         return warning;
     }
 
-    private Optional<ProbeNodesReply> ask() {
+    private Optional<ProbeNodesReply> requestProbe() {
         try {
             return Optional.of(AgentsGrpc.newBlockingStub(managers.current())
                     .withDeadlineAfter(MemberLimits.FIRST_PACKETS_CALL.toMillis(), TimeUnit.MILLISECONDS)
-                    .probeOwnWays(ProbeOwnWaysRequest.newBuilder()
+                    .probeOwnWays(ProbeOwnPathsRequest.newBuilder()
                             .setNodeId(self.value())
                             .build()));
         } catch (StatusRuntimeException failure) {
             // An older manager does not support the probe. Treat that as success.
             return failure.getStatus().getCode() == Status.Code.UNIMPLEMENTED
                     ? Optional.of(ProbeNodesReply.newBuilder()
-                            .addWays(NodeWayMessage.getDefaultInstance())
+                            .addPaths(NodePathMessage.getDefaultInstance())
                             .build())
                     : Optional.empty();
         }
@@ -73,12 +73,12 @@ final class JoinConnectivityCheck {
     /** Returns a warning about the network paths that lose container packets. {@code doctor} gives details. */
     private Optional<String> text(ProbeNodesReply reply) {
         var lost = new TreeSet<String>();
-        for (var way : reply.getWaysList()) {
-            if (way.getTunnel()
-                    && (!way.getDatagrams()
-                            || way.getPasses() < way.getMtu()
-                            || !way.getStreamProblem().isEmpty())) {
-                lost.add(way.getFrom().equals(self.value()) ? way.getTo() : way.getFrom());
+        for (var path : reply.getPathsList()) {
+            if (path.getTunnel()
+                    && (!path.getDatagrams()
+                            || path.getPasses() < path.getMtu()
+                            || !path.getStreamProblem().isEmpty())) {
+                lost.add(path.getFrom().equals(self.value()) ? path.getTo() : path.getFrom());
             }
         }
         var names = reply.getNodesList().stream()

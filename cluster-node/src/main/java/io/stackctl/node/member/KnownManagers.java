@@ -8,7 +8,7 @@ import io.stackctl.node.control.loop.ProbeResult;
 import io.stackctl.node.store.DurableFiles;
 import io.stackctl.node.trust.Dialer;
 import io.stackctl.node.trust.PeerAddress;
-import io.stackctl.wire.proto.Standing;
+import io.stackctl.wire.proto.MembershipUpdate;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -36,7 +36,7 @@ public final class KnownManagers implements ManagerChannels, AutoCloseable {
     private final Path file;
     private final Supplier<Optional<Dialer>> dialer;
     private final Optional<ManagedChannel> home;
-    private final Consumer<Standing> onStanding;
+    private final Consumer<MembershipUpdate> onMembership;
     private List<PeerAddress> addresses;
     private volatile boolean unsaved;
     private Optional<PeerAddress> leader = Optional.empty();
@@ -55,12 +55,15 @@ public final class KnownManagers implements ManagerChannels, AutoCloseable {
      * @param home the channel to the local manager, which this object takes ownership of
      */
     public KnownManagers(
-            Path file, Supplier<Optional<Dialer>> dialer, Optional<ManagedChannel> home, Consumer<Standing> onStanding)
+            Path file,
+            Supplier<Optional<Dialer>> dialer,
+            Optional<ManagedChannel> home,
+            Consumer<MembershipUpdate> onMembership)
             throws IOException {
         this.file = file;
         this.dialer = dialer;
         this.home = home;
-        this.onStanding = onStanding;
+        this.onMembership = onMembership;
         this.addresses = Files.exists(file) ? parsed(Files.readAllLines(file)) : List.of();
     }
 
@@ -162,9 +165,9 @@ public final class KnownManagers implements ManagerChannels, AutoCloseable {
     }
 
     @Override
-    public void told(Standing standing) {
-        take(parsed(standing.getManagersList()), PeerAddress.parse(standing.getAddress()));
-        onStanding.accept(standing);
+    public void membershipReceived(MembershipUpdate membership) {
+        take(parsed(membership.getManagersList()), PeerAddress.parse(membership.getAddress()));
+        onMembership.accept(membership);
     }
 
     private synchronized void take(List<PeerAddress> newest, Optional<PeerAddress> self) {

@@ -39,7 +39,7 @@ public final class LeaveWarning {
             return of(ControlGrpc.newBlockingStub(control)
                     .withDeadlineAfter(DisasterLimits.MANAGERS_LISTED.toMillis(), TimeUnit.MILLISECONDS)
                     .listNodes(ListNodesRequest.getDefaultInstance()));
-        } catch (StatusRuntimeException nobodyLeads) {
+        } catch (StatusRuntimeException noLeader) {
             return BEGINNING + END;
         }
     }

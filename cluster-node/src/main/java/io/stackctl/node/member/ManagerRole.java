@@ -59,11 +59,11 @@ final class ManagerRole implements AutoCloseable {
                 this::address,
                 config.dataDirectory().resolve(Membership.PEERS));
         var self = new Peer(identity.node(), identity.incarnation());
-        var folder = config.dataDirectory().resolve(Membership.RAFT);
+        var directory = config.dataDirectory().resolve(Membership.RAFT);
         // A node without a certificate is initializing a new cluster.
         this.store = certificate.credentials().isEmpty()
-                ? RaftStore.ofFounder(folder, keys, self, peers, fatal)
-                : RaftStore.ofJoiner(folder, keys, self, peers, fatal);
+                ? RaftStore.ofFounder(directory, keys, self, peers, fatal)
+                : RaftStore.ofJoiner(directory, keys, self, peers, fatal);
         this.control = new ControlPlane(
                 store,
                 new Peers(self, store::quorum, peers, Optional.of(store.service())),
@@ -107,7 +107,7 @@ final class ManagerRole implements AutoCloseable {
             throws StatusException, InterruptedException {
         control.found(request, LeaderLimits.FIRST_ELECTION);
         // Lock before returning the unlock key, so that the key is required from then on even after a crash.
-        locks.follow(control.state());
+        locks.apply(control.state());
         if (!endpoint.awaitOpen(LeaderLimits.FIRST_ELECTION)) {
             throw Status.FAILED_PRECONDITION
                     .withDescription("the swarm is initialized, but the daemon cannot listen on " + identity.listen()

@@ -28,7 +28,7 @@ public final class MemberLimits {
     static final Duration FIRST_PACKETS_CALL = Duration.ofSeconds(20);
 
     /** How long a new node waits for the managers to tell it about the other nodes. */
-    static final Duration FIRST_PICTURE = Duration.ofSeconds(5);
+    static final Duration FIRST_STATE_WAIT = Duration.ofSeconds(5);
 
     /** The delay before retrying a port that could not be opened. */
     public static final Duration PORT_RETRY = Duration.ofSeconds(1);

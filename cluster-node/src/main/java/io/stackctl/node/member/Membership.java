@@ -163,7 +163,7 @@ public final class Membership implements AutoCloseable {
                 config.dataDirectory().resolve(MANAGERS),
                 certificate::dialer,
                 manages(found) ? Optional.of(dial.get()) : Optional.empty(),
-                certificate::told);
+                certificate::membershipReceived);
         this.firstPackets = new JoinConnectivityCheck(identity.node(), managers, tunnels::leadAnywhere);
         this.agent = new Agent(
                 new Agent.Settings(
@@ -202,10 +202,10 @@ public final class Membership implements AutoCloseable {
                         new OverlayCheck(agent::transit, identity.address().port()));
         agent.onRemoved(() -> changes.removed(identity.node()));
         var control = manager.map(ManagerRole::control);
-        var news = new CertificateChangeListener(
+        var listener = new CertificateChangeListener(
                 manages(found) ? identity.incarnation() : 0, changes::role, agent::certified);
         var renewal = new RenewalCall(identity.node(), control, managers);
-        this.endpoint = new NodeEndpoint(identity, loops, certificates, certificate, control, renewal, news);
+        this.endpoint = new NodeEndpoint(identity, loops, certificates, certificate, control, renewal, listener);
     }
 
     private void watchHostNetwork() {
@@ -369,9 +369,9 @@ public final class Membership implements AutoCloseable {
     public NodeMetricsSnapshot measures() {
         return new NodeMetricsSnapshot(
                 agent.connected(),
-                agent.followedRevision().value(),
-                agent.followTimes(),
-                worker.engineAnswers(),
+                agent.appliedRevision().value(),
+                agent.applyTimes(),
+                worker.engineResponds(),
                 worker.tasks(),
                 network.traffic());
     }
@@ -391,7 +391,7 @@ public final class Membership implements AutoCloseable {
     public void leave() throws InterruptedException {
         agent.leave();
         closeManager();
-        worker.follow(nothing(identity.node()), Map.of(), true);
+        worker.apply(nothing(identity.node()), Map.of(), true);
         new NodeCleanup(runtime).await(MemberLimits.LEAVE_WAIT);
         worker.close();
         closeRest();

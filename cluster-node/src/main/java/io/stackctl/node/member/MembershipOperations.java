@@ -103,7 +103,7 @@ public final class MembershipOperations {
             throws StoreException, StatusException, InterruptedException {
         return current.exclusively(() -> {
             requireUnlocked();
-            departures.makeRoom();
+            departures.finishCleanup();
             if (current.get().isPresent() && current.get().orElseThrow().founded()) {
                 throw DaemonRefusals.alreadyMember();
             }
@@ -125,7 +125,7 @@ public final class MembershipOperations {
             throws StoreException, StatusException, InterruptedException {
         return current.exclusively(() -> {
             requireUnlocked();
-            departures.makeRoom();
+            departures.finishCleanup();
             var join = new ClusterJoin(config, loops, new RandomIds());
             if (current.get().isPresent()) {
                 return joinAgain(join, request, current.get().orElseThrow());
@@ -157,7 +157,7 @@ public final class MembershipOperations {
             throws StoreException, StatusException, InterruptedException {
         return current.exclusively(() -> {
             checkAlone();
-            departures.makeRoom();
+            departures.finishCleanup();
             var restored = new ClusterRestore(config).run(backup, options);
             keys.reread();
             LOG.info(

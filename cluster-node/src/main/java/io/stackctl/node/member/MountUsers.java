@@ -18,11 +18,11 @@ final class MountUsers {
     private MountUsers() {}
 
     /** Returns a list such as {@code process 4711 (bash)}; empty if none is found. */
-    static String of(Path folder) {
+    static String of(Path directory) {
         var users = new ArrayList<String>();
         for (var process : entries(PROCESSES)) {
             var number = String.valueOf(process.getFileName());
-            if (number.chars().allMatch(Character::isDigit) && uses(process, folder)) {
+            if (number.chars().allMatch(Character::isDigit) && uses(process, directory)) {
                 users.add("process " + number + name(process));
             }
         }
@@ -30,24 +30,24 @@ final class MountUsers {
                 + (users.size() > NAMED ? " and " + (users.size() - NAMED) + " more" : "");
     }
 
-    private static boolean uses(Path process, Path folder) {
-        return pointsInto(process.resolve("cwd"), folder)
-                || pointsInto(process.resolve("root"), folder)
-                || entries(process.resolve("fd")).stream().anyMatch(open -> pointsInto(open, folder));
+    private static boolean uses(Path process, Path directory) {
+        return pointsInto(process.resolve("cwd"), directory)
+                || pointsInto(process.resolve("root"), directory)
+                || entries(process.resolve("fd")).stream().anyMatch(open -> pointsInto(open, directory));
     }
 
     /** A process may exit during the check, in which case it uses nothing. */
-    private static boolean pointsInto(Path link, Path folder) {
+    private static boolean pointsInto(Path link, Path directory) {
         try {
-            return Files.readSymbolicLink(link).startsWith(folder.toRealPath());
+            return Files.readSymbolicLink(link).startsWith(directory.toRealPath());
         } catch (IOException gone) {
             return false;
         }
     }
 
-    private static List<Path> entries(Path folder) {
+    private static List<Path> entries(Path directory) {
         var found = new ArrayList<Path>();
-        try (var entries = Files.newDirectoryStream(folder)) {
+        try (var entries = Files.newDirectoryStream(directory)) {
             entries.forEach(found::add);
         } catch (IOException | DirectoryIteratorException gone) {
             return List.of();

@@ -40,9 +40,9 @@ final class NodeChannels implements PeerChannels, AutoCloseable {
     private final Supplier<Optional<Dialer>> dialer;
     private final Function<NodeId, Optional<String>> addresses;
     private final Path file;
-    private final Map<NodeId, AnnouncedAddress> heard = new HashMap<>();
+    private final Map<NodeId, AnnouncedAddress> announced = new HashMap<>();
     private final Map<NodeId, PeerAddress> kept = new TreeMap<>();
-    private final Map<NodeId, ChannelPair> ways = new HashMap<>();
+    private final Map<NodeId, ChannelPair> channels = new HashMap<>();
 
     /** On the daemon's event loops, Raft's heartbeats would wait behind the updates to every node. */
     private Optional<EventLoops> loop = Optional.empty();
@@ -55,7 +55,7 @@ final class NodeChannels implements PeerChannels, AutoCloseable {
     /** {@code triedAt} is when a failed channel was last told to reconnect. */
     private record ChannelPair(PeerAddress address, ManagedChannel bulk, ManagedChannel urgent, AtomicLong triedAt) {
         /** Resets gRPC's backoff, which grows to two minutes, so that a returning manager is reached immediately. */
-        void hurry() {
+        void resetBackoff() {
             long now = System.nanoTime();
             if ((failed(bulk) || failed(urgent)) && now - triedAt.get() > DIAL_AGAIN.toNanos()) {
                 triedAt.set(now);
@@ -110,11 +110,12 @@ final class NodeChannels implements PeerChannels, AutoCloseable {
     }
 
     @Override
-    public synchronized void heardFrom(NodeId node, String address) {
+    public synchronized void recordAddress(NodeId node, String address) {
         PeerAddress.parse(address)
-                .map(said -> said.host().isEmpty() ? said.withHost(Caller.host(Caller.current())) : said)
-                .filter(said -> !said.host().isEmpty())
-                .ifPresent(said -> heard.put(node, new AnnouncedAddress(said, stated(node))));
+                .map(advertised ->
+                        advertised.host().isEmpty() ? advertised.withHost(Caller.host(Caller.current())) : advertised)
+                .filter(advertised -> !advertised.host().isEmpty())
+                .ifPresent(advertised -> announced.put(node, new AnnouncedAddress(advertised, stated(node))));
     }
 
     private Optional<PeerAddress> stated(NodeId node) {
@@ -131,7 +132,7 @@ final class NodeChannels implements PeerChannels, AutoCloseable {
 
     private Optional<PeerAddress> known(NodeId node) {
         var stated = stated(node);
-        return Optional.ofNullable(heard.get(node))
+        return Optional.ofNullable(announced.get(node))
                 .filter(last -> last.stated.equals(stated))
                 .map(AnnouncedAddress::address)
                 .or(() -> stated)
@@ -140,35 +141,35 @@ final class NodeChannels implements PeerChannels, AutoCloseable {
 
     @Override
     public Optional<ManagedChannel> to(NodeId node) {
-        return way(node).map(ChannelPair::bulk);
+        return channelsTo(node).map(ChannelPair::bulk);
     }
 
     @Override
     public Optional<ManagedChannel> urgentlyTo(NodeId node) {
-        return way(node).map(ChannelPair::urgent);
+        return channelsTo(node).map(ChannelPair::urgent);
     }
 
-    private synchronized Optional<ChannelPair> way(NodeId node) {
+    private synchronized Optional<ChannelPair> channelsTo(NodeId node) {
         var address = known(node);
         address.ifPresent(known -> keep(node, known));
         var by = dialer.get();
         if (closed || address.isEmpty() || by.isEmpty()) {
             return Optional.empty();
         }
-        var way = ways.get(node);
-        if (way == null || !way.address.equals(address.get())) {
-            if (way != null) {
-                way.close();
+        var channel = channels.get(node);
+        if (channel == null || !channel.address.equals(address.get())) {
+            if (channel != null) {
+                channel.close();
             }
             loop = loop.or(() -> Optional.of(EventLoops.start(1)));
             var own = by.get().on(loop.orElseThrow());
             var bulk = own.dial(address.get(), node);
             var urgent = own.dial(address.get(), node);
-            way = new ChannelPair(address.get(), bulk, urgent, new AtomicLong(System.nanoTime()));
-            ways.put(node, way);
+            channel = new ChannelPair(address.get(), bulk, urgent, new AtomicLong(System.nanoTime()));
+            channels.put(node, channel);
         }
-        way.hurry();
-        return Optional.of(way);
+        channel.resetBackoff();
+        return Optional.of(channel);
     }
 
     private void keep(NodeId node, PeerAddress address) {
@@ -196,8 +197,8 @@ final class NodeChannels implements PeerChannels, AutoCloseable {
         synchronized (this) {
             started = loop;
             closed = true;
-            ways.values().forEach(ChannelPair::close);
-            ways.clear();
+            channels.values().forEach(ChannelPair::close);
+            channels.clear();
         }
         // Outside the lock, because callbacks on the loop may need it.
         started.ifPresent(EventLoops::close);

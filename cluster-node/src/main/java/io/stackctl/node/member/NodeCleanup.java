@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
 /** Removes a leaving node's containers and networks from the engine, because nothing would manage them afterward. */
 final class NodeCleanup {
     private static final Logger LOG = LoggerFactory.getLogger(NodeCleanup.class);
-    private static final Duration LOOK = Duration.ofMillis(100);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     private final ContainerRuntime runtime;
 
@@ -25,17 +25,17 @@ final class NodeCleanup {
 
     /** Waits until the graceful shutdown has removed everything, or until the timeout. */
     void await(Duration limit) throws InterruptedException {
-        if (!answers()) {
+        if (!engineResponds()) {
             return;
         }
         long deadline = System.nanoTime() + limit.toNanos();
         while (!gone() && System.nanoTime() - deadline < 0) {
-            TimeUnit.NANOSECONDS.sleep(LOOK.toNanos());
+            TimeUnit.NANOSECONDS.sleep(POLL_INTERVAL.toNanos());
         }
     }
 
     /** Checked first, because a hung engine would block each other call for minutes. */
-    private boolean answers() {
+    private boolean engineResponds() {
         try {
             runtime.describe();
             return true;

@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param credentials the directory in which a supervisor passes secrets to the daemon; systemd's CREDENTIALS_DIRECTORY
  * @param engine the engine's address, such as {@code unix:///var/run/docker.sock}
  * @param metrics the metrics address; empty if disabled
- * @param tools the address for remote Docker API clients; empty if disabled
+ * @param dockerApi the address for remote Docker API clients; empty if disabled
  * @param safeMode as the leader, this manager serves reads, backups and removals, and reconciles nothing
  */
 public record NodeConfig(
@@ -25,7 +25,7 @@ public record NodeConfig(
         String engine,
         Optional<Path> credentials,
         Optional<MetricsAddress> metrics,
-        Optional<DockerApiAddress> tools,
+        Optional<DockerApiAddress> dockerApi,
         boolean safeMode) {
 
     /** Creates a configuration without safe mode. */
@@ -36,8 +36,8 @@ public record NodeConfig(
             String engine,
             Optional<Path> credentials,
             Optional<MetricsAddress> metrics,
-            Optional<DockerApiAddress> tools) {
-        this(dataDirectory, runDirectory, socket, engine, credentials, metrics, tools, false);
+            Optional<DockerApiAddress> dockerApi) {
+        this(dataDirectory, runDirectory, socket, engine, credentials, metrics, dockerApi, false);
     }
     /** Creates a configuration with only the local sockets. */
     public NodeConfig(Path dataDirectory, Path runDirectory, Path socket, String engine, Optional<Path> credentials) {
@@ -141,12 +141,14 @@ public record NodeConfig(
         if (listen.isEmpty() && names.isPresent()) {
             return new Parsed.Invalid("--docker-name needs --docker-listen; see stackd --help");
         }
-        var wrong = own.stream().filter(name -> !DockerApiAddress.isName(name)).findFirst();
-        if (wrong.isPresent()) {
-            return new Parsed.Invalid("--docker-name takes hostnames or IP addresses of this host, not " + wrong.get());
+        var problem =
+                own.stream().filter(name -> !DockerApiAddress.isName(name)).findFirst();
+        if (problem.isPresent()) {
+            return new Parsed.Invalid(
+                    "--docker-name takes hostnames or IP addresses of this host, not " + problem.get());
         }
-        var tools = listen.flatMap(address -> DockerApiAddress.parse(address, own));
-        if (listen.isPresent() && tools.isEmpty()) {
+        var dockerApi = listen.flatMap(address -> DockerApiAddress.parse(address, own));
+        if (listen.isPresent() && dockerApi.isEmpty()) {
             return new Parsed.Invalid("--docker-listen takes PORT or ADDRESS:PORT, not " + listen.get());
         }
         return config(
@@ -156,7 +158,7 @@ public record NodeConfig(
                 engine,
                 metrics,
                 Optional.ofNullable(environment.get(CREDENTIALS)).map(Path::of),
-                tools,
+                dockerApi,
                 safeMode);
     }
 
@@ -167,7 +169,7 @@ public record NodeConfig(
             Optional<String> engine,
             Optional<String> metrics,
             Optional<Path> credentials,
-            Optional<DockerApiAddress> tools,
+            Optional<DockerApiAddress> dockerApi,
             boolean safeMode) {
         var runDirectory = Path.of(run.orElse(RUN)).toAbsolutePath();
         if (host.isPresent() && !host.get().startsWith(UNIX)) {
@@ -186,7 +188,7 @@ public record NodeConfig(
                 engine.orElse(ENGINE),
                 credentials,
                 served,
-                tools,
+                dockerApi,
                 safeMode));
     }
 }

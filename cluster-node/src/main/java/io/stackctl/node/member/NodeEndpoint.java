@@ -149,10 +149,10 @@ public final class NodeEndpoint implements AutoCloseable {
                 try {
                     var request = SigningRequest.create();
                     var certificate = request.certified(manager.certify(identity.node(), request.encoded()));
-                    var made =
+                    var created =
                             NodeCredentials.of(certificate, state.trust().get().root());
-                    files.write(made);
-                    return made;
+                    files.write(created);
+                    return created;
                 } catch (TrustException | IOException failure) {
                     LOG.warn("this manager has no certificate yet: {}", failure.getMessage());
                     TimeUnit.NANOSECONDS.sleep(TrustLimits.RENEW_RETRY_FIRST.toNanos());
@@ -163,7 +163,7 @@ public final class NodeEndpoint implements AutoCloseable {
     }
 
     private NodePort open(NodeCredentials own) throws InterruptedException {
-        boolean told = false;
+        boolean reported = false;
         while (true) {
             try {
                 return NodePort.open(
@@ -173,9 +173,9 @@ public final class NodeEndpoint implements AutoCloseable {
                         () -> control.map(ControlPlane::state).orElse(ClusterState.EMPTY),
                         InstantSource.system());
             } catch (IOException failure) {
-                if (!told) {
+                if (!reported) {
                     LOG.warn("cannot listen on {}: {}; retrying", identity.listen(), failure.getMessage());
-                    told = true;
+                    reported = true;
                 }
                 TimeUnit.NANOSECONDS.sleep(MemberLimits.PORT_RETRY.toNanos());
             }

@@ -7,7 +7,7 @@ import io.stackctl.node.trust.NodeCertificate;
 import io.stackctl.node.trust.NodeCredentials;
 import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.NodeCodec;
-import io.stackctl.wire.proto.Standing;
+import io.stackctl.wire.proto.MembershipUpdate;
 import java.time.InstantSource;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -25,7 +25,7 @@ final class OwnCertificate implements AutoCloseable {
     private final EventLoops loops;
     private volatile Optional<NodeCredentials> credentials;
     private Optional<CertificateKeeper> keeper = Optional.empty();
-    private volatile Optional<Standing> standing = Optional.empty();
+    private volatile Optional<MembershipUpdate> membership = Optional.empty();
     private boolean renewAtOnce;
 
     /** {@code found} holds the credentials on disk; empty only for a manager. */
@@ -61,7 +61,7 @@ final class OwnCertificate implements AutoCloseable {
      * Empty until they report it.
      */
     Optional<String> reachedAt() {
-        return standing.map(Standing::getAddress).filter(address -> !address.isEmpty());
+        return membership.map(MembershipUpdate::getAddress).filter(address -> !address.isEmpty());
     }
 
     /** Renews the certificate with a new key, because the current key was stored unencrypted. */
@@ -71,9 +71,9 @@ final class OwnCertificate implements AutoCloseable {
     }
 
     /** Records the role and trust settings that the managers sent. */
-    synchronized void told(Standing next) {
-        standing = Optional.of(next);
-        keeper.ifPresent(kept -> tell(kept, next));
+    synchronized void membershipReceived(MembershipUpdate next) {
+        membership = Optional.of(next);
+        keeper.ifPresent(kept -> update(kept, next));
     }
 
     /** Adopts these credentials and starts renewing them. */
@@ -81,7 +81,7 @@ final class OwnCertificate implements AutoCloseable {
         credentials = Optional.of(own);
         kept.start();
         keeper = Optional.of(kept);
-        standing.ifPresent(last -> tell(kept, last));
+        membership.ifPresent(last -> update(kept, last));
         if (renewAtOnce) {
             kept.renewNow();
         }
@@ -91,18 +91,18 @@ final class OwnCertificate implements AutoCloseable {
         return keeper;
     }
 
-    private static void tell(CertificateKeeper kept, Standing standing) {
-        if (!standing.getRoot().isEmpty()) {
-            kept.trust(standing.getRoot());
+    private static void update(CertificateKeeper kept, MembershipUpdate membership) {
+        if (!membership.getRoot().isEmpty()) {
+            kept.trust(membership.getRoot());
         }
         try {
-            kept.wanted(
-                    new CertificateKeeper.Wanted(NodeCodec.fromMessage(standing.getRole()), standing.getIncarnation()));
+            kept.wanted(new CertificateKeeper.Wanted(
+                    NodeCodec.fromMessage(membership.getRole()), membership.getIncarnation()));
         } catch (DecodeException newer) {
             LOG.warn("the managers assigned this node a role that this version does not know: {}", newer.getMessage());
         }
-        if (!standing.getIssuer().isEmpty()) {
-            kept.issuedBy(standing.getIssuer());
+        if (!membership.getIssuer().isEmpty()) {
+            kept.issuedBy(membership.getIssuer());
         }
     }
 

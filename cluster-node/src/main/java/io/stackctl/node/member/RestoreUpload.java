@@ -72,12 +72,12 @@ public final class RestoreUpload implements StreamObserver<RestoreClusterRequest
         }
     }
 
-    private void begin(RestoreOptionsMessage said) throws StatusException, IOException, InterruptedException {
+    private void begin(RestoreOptionsMessage message) throws StatusException, IOException, InterruptedException {
         if (options.isPresent()) {
             throw invalid("restore options must be sent only once");
         }
         restore.check();
-        options = Optional.of(said);
+        options = Optional.of(message);
         Files.createDirectories(file.toAbsolutePath().resolveSibling("."));
         Files.deleteIfExists(file);
         channel = Optional.of(FileChannel.open(
@@ -107,8 +107,8 @@ public final class RestoreUpload implements StreamObserver<RestoreClusterRequest
             return;
         }
         try {
-            var said = options.orElseThrow(() -> invalid("restore options must be sent first"));
-            var reply = restore.run(file, said);
+            var message = options.orElseThrow(() -> invalid("restore options must be sent first"));
+            var reply = restore.run(file, message);
             over = true;
             observer.onNext(reply);
             observer.onCompleted();

@@ -20,32 +20,32 @@ final class SecretsTmpfs {
      *
      * @return the reason if it is still mounted
      */
-    static Optional<String> drop(Path folder) {
+    static Optional<String> drop(Path directory) {
         var memory = new TmpfsMount();
         try {
-            if (!Files.exists(folder) || !memory.mounted(folder)) {
+            if (!Files.exists(directory) || !memory.mounted(directory)) {
                 return Optional.empty();
             }
         } catch (IOException unreadable) {
-            return Optional.of("cannot check " + folder + ": " + unreadable.getMessage());
+            return Optional.of("cannot check " + directory + ": " + unreadable.getMessage());
         }
         try {
-            memory.unmount(folder);
+            memory.unmount(directory);
             return Optional.empty();
         } catch (IOException busy) {
-            var users = MountUsers.of(folder);
+            var users = MountUsers.of(directory);
             LOG.warn(
                     "{} is in use{}; it will be released when no process uses it",
-                    folder,
+                    directory,
                     users.isEmpty() ? "" : " by " + users);
-            return detach(memory, folder, users);
+            return detach(memory, directory, users);
         }
     }
 
-    private static Optional<String> detach(TmpfsMount memory, Path folder, String users) {
+    private static Optional<String> detach(TmpfsMount memory, Path directory, String users) {
         try {
-            DurableFiles.clear(folder);
-            memory.detach(folder);
+            DurableFiles.clear(directory);
+            memory.detach(directory);
             return Optional.empty();
         } catch (IOException failure) {
             return Optional.of(failure.getMessage() + (users.isEmpty() ? "" : "; in use by " + users));

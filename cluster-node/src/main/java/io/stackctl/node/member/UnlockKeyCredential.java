@@ -52,8 +52,8 @@ final class UnlockKeyCredential {
     }
 
     /** Returns empty if there is no key file. Also returns empty, and logs the reason, if the file is unusable. */
-    static Optional<UnlockKey> unlockKey(Optional<Path> folder) {
-        var file = folder.map(path -> path.resolve(NAME)).filter(Files::exists);
+    static Optional<UnlockKey> unlockKey(Optional<Path> directory) {
+        var file = directory.map(path -> path.resolve(NAME)).filter(Files::exists);
         if (file.isEmpty()) {
             return Optional.empty();
         }

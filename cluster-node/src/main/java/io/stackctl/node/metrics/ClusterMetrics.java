@@ -77,9 +77,9 @@ final class ClusterMetrics {
                 .values()
                 .forEach(node -> nodes.merge(
                         Labels.of(
-                                "role", word(node.role()),
-                                "state", word(node.status().state()),
-                                "availability", word(node.availability())),
+                                "role", lowerCase(node.role()),
+                                "state", lowerCase(node.status().state()),
+                                "availability", lowerCase(node.availability())),
                         1L,
                         Long::sum));
         return nodes;
@@ -107,7 +107,7 @@ final class ClusterMetrics {
         state.tasks()
                 .values()
                 .filter(Task::staying)
-                .forEach(task -> tasks.merge(Labels.of("state", word(task.phase())), 1L, Long::sum));
+                .forEach(task -> tasks.merge(Labels.of("state", lowerCase(task.phase())), 1L, Long::sum));
         return tasks;
     }
 
@@ -126,7 +126,7 @@ final class ClusterMetrics {
         };
     }
 
-    private static String word(Enum<?> constant) {
+    private static String lowerCase(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT);
     }
 }

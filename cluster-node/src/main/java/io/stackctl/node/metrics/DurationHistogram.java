@@ -23,9 +23,9 @@ public final class DurationHistogram {
      */
     public record Counted(List<Double> bounds, List<Long> counts, double seconds) {}
 
-    /** Records the time elapsed since {@code begun}, a {@link System#nanoTime} value. */
-    public void since(long begun) {
-        add(System.nanoTime() - begun);
+    /** Records the time elapsed since {@code startedAt}, a {@link System#nanoTime} value. */
+    public void since(long startedAt) {
+        add(System.nanoTime() - startedAt);
     }
 
     void add(long nanos) {

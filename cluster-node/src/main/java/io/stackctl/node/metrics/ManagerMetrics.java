@@ -9,7 +9,7 @@ final class ManagerMetrics {
 
     static void add(ManagerMetricsSnapshot manager, MetricsBuilder page) {
         page.flag("manager_leading", "Whether this manager is the leader.", manager.leading())
-                .flag("manager_has_leader", "Whether this manager knows of a leader.", manager.led())
+                .flag("manager_has_leader", "Whether this manager knows of a leader.", manager.hasLeader())
                 .gauge("manager_voters", "Number of voting managers.", manager.voters())
                 .gauge("state_revision", "Revision of the cluster state on this manager.", (double)
                         manager.state().revision().value())

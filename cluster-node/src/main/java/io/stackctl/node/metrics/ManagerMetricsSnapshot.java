@@ -11,7 +11,7 @@ import java.util.Map;
  *
  * @param events event counts, by type and action
  * @param leading whether this manager is the leader
- * @param led whether this manager knows of a leader
+ * @param hasLeader whether this manager knows of a leader
  * @param voters the number of voting managers
  * @param waiting the number of messages queued for the control loop
  * @param turns the duration of each control loop turn
@@ -22,7 +22,7 @@ public record ManagerMetricsSnapshot(
         ClusterState state,
         Map<EventKey, Long> events,
         boolean leading,
-        boolean led,
+        boolean hasLeader,
         int voters,
         int waiting,
         DurationHistogram.Counted turns,

@@ -64,17 +64,17 @@ public final class MetricsServer implements AutoCloseable {
     }
 
     private void open() {
-        var trouble = "";
+        var problem = "";
         try {
             while (true) {
                 try {
                     listen();
                     return;
                 } catch (IOException | IllegalArgumentException failure) {
-                    var words = String.valueOf(failure.getMessage());
-                    if (!words.equals(trouble)) {
-                        LOG.warn("cannot serve metrics on {} yet: {}", address, words);
-                        trouble = words;
+                    var text = String.valueOf(failure.getMessage());
+                    if (!text.equals(problem)) {
+                        LOG.warn("cannot serve metrics on {} yet: {}", address, text);
+                        problem = text;
                     }
                 }
                 TimeUnit.NANOSECONDS.sleep(TRY_AGAIN.toNanos());
@@ -93,8 +93,9 @@ public final class MetricsServer implements AutoCloseable {
         created.setExecutor(calls);
         created.createContext("/metrics", new MetricsHandler(registry));
         created.createContext(
-                "/healthz", call -> answer(call, daemon.alive() ? List.of() : List.of("the daemon is not responding")));
-        created.createContext("/readyz", call -> answer(call, daemon.problems()));
+                "/healthz",
+                call -> respond(call, daemon.alive() ? List.of() : List.of("the daemon is not responding")));
+        created.createContext("/readyz", call -> respond(call, daemon.problems()));
         synchronized (this) {
             if (closed) {
                 created.stop(0);
@@ -114,7 +115,7 @@ public final class MetricsServer implements AutoCloseable {
     }
 
     /** Responds with 200 if there are no problems, and otherwise with 503 and one line per problem. */
-    private static void answer(HttpExchange call, List<String> problems) throws IOException {
+    private static void respond(HttpExchange call, List<String> problems) throws IOException {
         var text = problems.isEmpty() ? "ok\n" : String.join("\n", problems) + "\n";
         var body = text.getBytes(StandardCharsets.UTF_8);
         try (call) {

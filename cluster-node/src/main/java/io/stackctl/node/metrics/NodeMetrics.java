@@ -17,7 +17,7 @@ final class NodeMetrics {
                 .durations(
                         "node_follow_seconds",
                         "Time to apply a new revision to DNS and load balancing.",
-                        node.follows())
+                        node.applyTimes())
                 .flag("engine_up", "Whether the node's Docker Engine is responding.", node.engine())
                 .gauge("node_tasks", "Number of tasks running on or assigned to the node.", node.tasks())
                 .counters(
@@ -25,7 +25,7 @@ final class NodeMetrics {
                         "Number of DNS queries from containers, answered for cluster names or forwarded to the host's "
                                 + "name servers.",
                         Map.of(
-                                Labels.of("answer", "cluster"), traffic.answered(),
+                                Labels.of("answer", "cluster"), traffic.resolvedLocally(),
                                 Labels.of("answer", "upstream"), traffic.passedOn()))
                 .gauge("published_ports", "Number of published ports that the node serves.", traffic.ports())
                 .gauge(

@@ -5,25 +5,25 @@ package io.stackctl.node.metrics;
  *
  * @param connected whether the node has a session with a manager
  * @param revision the revision applied to DNS and load balancing
- * @param follows the time taken to apply each new revision
+ * @param applyTimes the time taken to apply each new revision
  * @param engine whether the node's Docker Engine is responding
  * @param tasks the number of tasks running on or assigned to the node
  */
 public record NodeMetricsSnapshot(
         boolean connected,
         long revision,
-        DurationHistogram.Counted follows,
+        DurationHistogram.Counted applyTimes,
         boolean engine,
         int tasks,
         Traffic traffic) {
     /**
      * Traffic that passes through the daemon itself. Connections routed by the kernel are not included.
      *
-     * @param answered DNS queries for cluster names
+     * @param resolvedLocally DNS queries for cluster names
      * @param passedOn DNS queries forwarded upstream
      * @param ports published ports served on this node
      * @param connections open proxy connections
      * @param buffered bytes buffered by those connections
      */
-    public record Traffic(long answered, long passedOn, int ports, long connections, long buffered) {}
+    public record Traffic(long resolvedLocally, long passedOn, int ports, long connections, long buffered) {}
 }

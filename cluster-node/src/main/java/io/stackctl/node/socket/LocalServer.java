@@ -60,7 +60,7 @@ public final class LocalServer implements AutoCloseable {
                     .maxInboundMessageSize(Limits.MESSAGE_BYTES)
                     .maxInboundMetadataSize(MetadataLimit.BYTES)
                     .keepAliveTime(Limits.CLIENT_SILENCE.toSeconds(), TimeUnit.SECONDS)
-                    .keepAliveTimeout(Limits.CLIENT_ANSWER.toSeconds(), TimeUnit.SECONDS)
+                    .keepAliveTimeout(Limits.CLIENT_PING_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
                     .protocolNegotiator(LocalCallers.negotiator());
             var server = serve(onSocket, calls, always, switched);
             SocketPermissions.apply(socket);
@@ -92,7 +92,7 @@ public final class LocalServer implements AutoCloseable {
     /** Opens a channel to the same services that skips HTTP/2, serialization and the event loops. */
     public ManagedChannel dialInProcess() {
         return InProcessChannelBuilder.forAddress(inProcess.getListenSockets().getFirst())
-                .intercept(MetadataLimit.told(), LocalCallers.onBehalf())
+                .intercept(MetadataLimit.announcer(), LocalCallers.onBehalf())
                 .build();
     }
 
@@ -103,7 +103,7 @@ public final class LocalServer implements AutoCloseable {
                 .eventLoopGroup(loops.group())
                 .maxInboundMessageSize(Limits.MESSAGE_BYTES)
                 .maxInboundMetadataSize(MetadataLimit.BYTES)
-                .intercept(MetadataLimit.told(), LocalCallers.onBehalf())
+                .intercept(MetadataLimit.announcer(), LocalCallers.onBehalf())
                 .usePlaintext()
                 .build();
     }

@@ -122,8 +122,8 @@ record BackupHeader(int format, BackupLabel label, int rounds, Bytes salt, Bytes
     }
 
     private static BackupHeader parse(SortedMap<String, String> lines) throws DecodeException {
-        var manager = words(lines, "manager", 2);
-        var key = words(lines, "key", 4);
+        var manager = fields(lines, "manager", 2);
+        var key = fields(lines, "key", 4);
         int format = Integer.parseInt(value(lines, "format"));
         LogFormat.check(format, "the file");
         int rounds = Integer.parseInt(key[1]);
@@ -157,12 +157,12 @@ record BackupHeader(int format, BackupLabel label, int rounds, Bytes salt, Bytes
                 Integer.parseInt(found.group(5)));
     }
 
-    private static String[] words(SortedMap<String, String> lines, String name, int count) {
-        var words = value(lines, name).split(" ", -1);
-        if (words.length != count) {
+    private static String[] fields(SortedMap<String, String> lines, String name, int count) {
+        var fields = value(lines, name).split(" ", -1);
+        if (fields.length != count) {
             throw new IllegalArgumentException(name);
         }
-        return words;
+        return fields;
     }
 
     private static String value(SortedMap<String, String> lines, String name) {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 final class CheckedLogStorage implements LogStorage {
     private final LogStorage storage;
     private final LogEncryption encryption;
-    private final FatalErrors trouble;
+    private final FatalErrors fatalErrors;
     private final DiskSpace space;
     private final Runnable beforeWrite;
     private final VoterHistory voters;
@@ -28,7 +28,7 @@ final class CheckedLogStorage implements LogStorage {
     CheckedLogStorage(
             LogStorage storage,
             LogEncryption encryption,
-            FatalErrors trouble,
+            FatalErrors fatalErrors,
             DiskSpace space,
             Runnable beforeWrite,
             VoterHistory voters) {
@@ -36,7 +36,7 @@ final class CheckedLogStorage implements LogStorage {
         this.beforeWrite = beforeWrite;
         this.voters = voters;
         this.storage = storage;
-        this.trouble = trouble;
+        this.fatalErrors = fatalErrors;
         this.space = space;
     }
 
@@ -76,7 +76,7 @@ final class CheckedLogStorage implements LogStorage {
         }
         var entry = storage.getEntry(index);
         if (entry != null && entry.getId().getIndex() != index) {
-            throw trouble.failing(new StoreException("the Raft log is damaged: entry "
+            throw fatalErrors.failing(new StoreException("the Raft log is damaged: entry "
                     + entry.getId().getIndex() + " is stored in place of entry " + index));
         }
         return entry;
@@ -128,7 +128,7 @@ final class CheckedLogStorage implements LogStorage {
 
     private boolean written(boolean done) {
         if (!done) {
-            trouble.report(space.explain("cannot write the Raft log"));
+            fatalErrors.report(space.explain("cannot write the Raft log"));
         }
         return done;
     }

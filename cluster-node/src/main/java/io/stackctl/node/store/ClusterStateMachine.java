@@ -56,7 +56,7 @@ final class ClusterStateMachine implements StateMachine {
     }
 
     private final Store.Listener listener;
-    private final FatalErrors trouble;
+    private final FatalErrors fatalErrors;
     private final DiskSpace space;
     private final SnapshotFile snapshots;
     private final SnapshotRule rule;
@@ -68,13 +68,13 @@ final class ClusterStateMachine implements StateMachine {
 
     ClusterStateMachine(
             Store.Listener listener,
-            FatalErrors trouble,
+            FatalErrors fatalErrors,
             DiskSpace space,
             SnapshotFile snapshots,
             SnapshotRule rule,
             Raft raft) {
         this.listener = listener;
-        this.trouble = trouble;
+        this.fatalErrors = fatalErrors;
         this.space = space;
         this.snapshots = snapshots;
         this.rule = rule;
@@ -97,7 +97,7 @@ final class ClusterStateMachine implements StateMachine {
                 apply(entries);
             } catch (DecodeException | RuntimeException failed) {
                 var cause = "cannot apply Raft log entry " + entries.getIndex() + ": " + failed.getMessage();
-                trouble.report(new StoreException(cause, failed));
+                fatalErrors.report(new StoreException(cause, failed));
                 entries.setErrorAndRollback(1, new Status(RaftError.ESTATEMACHINE, "%s", cause));
                 return;
             }
@@ -185,7 +185,7 @@ final class ClusterStateMachine implements StateMachine {
             LOG.info("saved a snapshot of revision {}", saved.state().revision());
             return Status.OK();
         } catch (IOException | RuntimeException failed) {
-            trouble.report(space.explain("cannot write the snapshot (" + failed.getMessage() + ")"));
+            fatalErrors.report(space.explain("cannot write the snapshot (" + failed.getMessage() + ")"));
             return new Status(RaftError.EIO, "%s", "cannot write the snapshot: " + failed);
         }
     }
@@ -202,9 +202,9 @@ final class ClusterStateMachine implements StateMachine {
             listener.restored(loaded.state());
             return true;
         } catch (StoreException unreadable) {
-            trouble.report(unreadable);
+            fatalErrors.report(unreadable);
         } catch (IOException | RuntimeException failed) {
-            trouble.report(
+            fatalErrors.report(
                     new StoreException("cannot read the snapshot in " + reader.getPath() + ": " + failed, failed));
         }
         return false;
@@ -236,7 +236,8 @@ final class ClusterStateMachine implements StateMachine {
 
     @Override
     public void onError(RaftException error) {
-        trouble.report(new StoreException("Raft stopped: " + error.getStatus().getErrorMsg(), error));
+        fatalErrors.report(
+                new StoreException("Raft stopped: " + error.getStatus().getErrorMsg(), error));
     }
 
     @Override
@@ -248,7 +249,7 @@ final class ClusterStateMachine implements StateMachine {
         try {
             raft.voters(configuration.listPeers().stream().map(Peer::of).toList());
         } catch (StoreException unwritable) {
-            trouble.report(unwritable);
+            fatalErrors.report(unwritable);
         }
     }
 

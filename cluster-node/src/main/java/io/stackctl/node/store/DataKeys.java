@@ -60,8 +60,8 @@ public final class DataKeys implements DataCiphers {
      *
      * @throws StoreException if the keys cannot be read
      */
-    public static DataKeys in(Path raftFolder) throws StoreException {
-        var file = new KeyFile(raftFolder.resolve("key"));
+    public static DataKeys in(Path raftDirectory) throws StoreException {
+        var file = new KeyFile(raftDirectory.resolve("key"));
         return new DataKeys(file, file.read());
     }
 

@@ -6,10 +6,10 @@ import java.nio.file.Path;
 
 /** Determines whether a write failed because the disk is full, which the underlying libraries do not report. */
 final class DiskSpace {
-    private final Path folder;
+    private final Path directory;
 
-    DiskSpace(Path folder) {
-        this.folder = folder;
+    DiskSpace(Path directory) {
+        this.directory = directory;
     }
 
     /** Returns the failure with its likely cause. {@code what} is the start of the message. */
@@ -19,13 +19,13 @@ final class DiskSpace {
 
     private String reason() {
         try {
-            long free = Files.getFileStore(folder).getUsableSpace();
+            long free = Files.getFileStore(directory).getUsableSpace();
             if (free < StoreLimits.DISK_FULL_BYTES) {
-                return ": the disk that holds " + folder + " is full; no acknowledged change was lost";
+                return ": the disk that holds " + directory + " is full; no acknowledged change was lost";
             }
-            return " in " + folder + ": see the preceding lines of the daemon's log for the cause";
+            return " in " + directory + ": see the preceding lines of the daemon's log for the cause";
         } catch (IOException unreachable) {
-            return ": " + folder + " is not accessible (" + unreachable.getMessage() + ")";
+            return ": " + directory + " is not accessible (" + unreachable.getMessage() + ")";
         }
     }
 }

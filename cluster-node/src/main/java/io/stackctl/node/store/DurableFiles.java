@@ -15,13 +15,13 @@ import java.util.Set;
 public final class DurableFiles {
     private DurableFiles() {}
 
-    public static void createPrivateFolder(Path folder) throws IOException {
-        if (Files.isDirectory(folder)) {
+    public static void createPrivateDirectory(Path directory) throws IOException {
+        if (Files.isDirectory(directory)) {
             return;
         }
         Files.createDirectories(
-                folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-        syncFolder(folderOf(folder));
+                directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        syncDirectory(directoryOf(directory));
     }
 
     /** Replaces the file atomically. */
@@ -38,22 +38,22 @@ public final class DurableFiles {
             channel.force(true);
         }
         Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        syncFolder(folderOf(file));
+        syncDirectory(directoryOf(file));
     }
 
     /** Syncs the directory's entries to disk. */
-    public static void syncFolder(Path folder) throws IOException {
-        try (var channel = FileChannel.open(folder, StandardOpenOption.READ)) {
+    public static void syncDirectory(Path directory) throws IOException {
+        try (var channel = FileChannel.open(directory, StandardOpenOption.READ)) {
             channel.force(true);
         }
     }
 
     /** Removes a directory recursively, if it exists. */
-    public static void remove(Path folder) throws IOException {
-        if (!Files.exists(folder)) {
+    public static void remove(Path directory) throws IOException {
+        if (!Files.exists(directory)) {
             return;
         }
-        try (var files = Files.walk(folder)) {
+        try (var files = Files.walk(directory)) {
             for (var file : files.sorted(Comparator.reverseOrder()).toList()) {
                 Files.delete(file);
             }
@@ -61,19 +61,19 @@ public final class DurableFiles {
     }
 
     /** Removes the contents of a directory. */
-    public static void clear(Path folder) throws IOException {
-        try (var files = Files.list(folder)) {
+    public static void clear(Path directory) throws IOException {
+        try (var files = Files.list(directory)) {
             for (var file : files.toList()) {
                 remove(file);
             }
         }
     }
 
-    static Path folderOf(Path file) {
-        var folder = file.toAbsolutePath().getParent();
-        if (folder == null) {
+    static Path directoryOf(Path file) {
+        var directory = file.toAbsolutePath().getParent();
+        if (directory == null) {
             throw new IllegalArgumentException("not a file: " + file);
         }
-        return folder;
+        return directory;
     }
 }

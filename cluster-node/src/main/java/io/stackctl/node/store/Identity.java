@@ -96,7 +96,7 @@ final class Identity {
         write();
     }
 
-    synchronized boolean gaveUp(String other) {
+    synchronized boolean abandoned(String other) {
         return givenUp.contains(other);
     }
 

@@ -24,7 +24,7 @@ final class IssuerSnapshots {
     private Optional<IssuerState> written = Optional.empty();
 
     private Optional<IssuerState> kept = Optional.empty();
-    private boolean asking;
+    private boolean requesting;
 
     /** {@code snapshot} takes a snapshot if the store is open. */
     IssuerSnapshots(NodeId self, Consumer<Closure> snapshot) {
@@ -45,9 +45,9 @@ final class IssuerSnapshots {
 
     synchronized void applied(ClusterState state) {
         wanted = IssuerState.of(state, self);
-        if (!asking && isMissing()) {
-            asking = true;
-            askSoon();
+        if (!requesting && isMissing()) {
+            requesting = true;
+            requestSoon();
         }
     }
 
@@ -55,24 +55,24 @@ final class IssuerSnapshots {
         return wanted.isPresent() && !wanted.equals(kept);
     }
 
-    private void askSoon() {
+    private void requestSoon() {
         Thread.ofVirtual().name("next-snapshot").start(() -> {
             try {
                 TimeUnit.NANOSECONDS.sleep(StoreLimits.RAFT_CHANGE_PAUSE.toNanos());
-                snapshot.accept(this::answered);
+                snapshot.accept(this::onSnapshotDone);
             } catch (InterruptedException stopping) {
                 Thread.currentThread().interrupt();
             }
         });
     }
 
-    private synchronized void answered(Status status) {
+    private synchronized void onSnapshotDone(Status status) {
         if (status.isOk()) {
             kept = written;
         }
-        asking = isMissing();
-        if (asking) {
-            askSoon();
+        requesting = isMissing();
+        if (requesting) {
+            requestSoon();
         }
     }
 

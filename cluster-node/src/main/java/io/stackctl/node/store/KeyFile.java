@@ -105,26 +105,26 @@ final class KeyFile {
     }
 
     private Content read(List<String> lines) throws StoreException {
-        var words = new ArrayList<String[]>();
+        var fields = new ArrayList<String[]>();
         for (var line : lines.subList(Math.min(2, lines.size()), lines.size())) {
             var parts = line.split(" ", -1);
             if (parts.length != 3 || !parts[0].equals("key")) {
                 throw damaged();
             }
-            words.add(parts);
+            fields.add(parts);
         }
-        if (words.isEmpty() || !(lines.get(1).equals(LOCKED) || lines.get(1).equals(OPEN))) {
+        if (fields.isEmpty() || !(lines.get(1).equals(LOCKED) || lines.get(1).equals(OPEN))) {
             throw damaged();
         }
         if (lines.get(1).equals(LOCKED)) {
             var sealed = new ArrayList<Sealed>();
-            for (var key : words) {
+            for (var key : fields) {
                 sealed.add(new Sealed(key[1], bytes(key[2])));
             }
             return new Content.Locked(sealed);
         }
         var keys = new ArrayList<Bytes>();
-        for (var key : words) {
+        for (var key : fields) {
             var open = key(key[2]);
             if (!key[1].equals(id(open))) {
                 throw damaged();

@@ -16,16 +16,16 @@ import org.slf4j.LoggerFactory;
 final class KnownLeaders implements LeaderFilter {
     private static final Logger LOG = LoggerFactory.getLogger(KnownLeaders.class);
 
-    private final RaftDirectory folder;
+    private final RaftDirectory directory;
     private final Voters voters;
-    private final ClusterStateMachine machine;
-    private final FatalErrors trouble;
+    private final ClusterStateMachine stateMachine;
+    private final FatalErrors fatalErrors;
 
-    KnownLeaders(RaftDirectory folder, Voters voters, ClusterStateMachine machine, FatalErrors trouble) {
-        this.folder = folder;
+    KnownLeaders(RaftDirectory directory, Voters voters, ClusterStateMachine stateMachine, FatalErrors fatalErrors) {
+        this.directory = directory;
         this.voters = voters;
-        this.machine = machine;
-        this.trouble = trouble;
+        this.stateMachine = stateMachine;
+        this.fatalErrors = fatalErrors;
     }
 
     @Override
@@ -36,7 +36,7 @@ final class KnownLeaders implements LeaderFilter {
         if (!voters.alone()) {
             return Optional.empty();
         }
-        long own = machine.leaderTerm();
+        long own = stateMachine.leaderTerm();
         long term = claim.term();
         if (own == ClusterStateMachine.NOT_LEADING || term == Claim.NONE) {
             return Optional.of("is the only voter");
@@ -51,19 +51,19 @@ final class KnownLeaders implements LeaderFilter {
     }
 
     private boolean isGivenUp(String from) {
-        return Peer.named(from).filter(voters::gaveUp).isPresent();
+        return Peer.named(from).filter(voters::abandoned).isPresent();
     }
 
     private void overtakenBy(String leader) {
         LOG.warn("{} is the leader of this cluster, but is not in this manager's Raft log", leader);
         try {
-            folder.overtaken();
-            trouble.report(new StoreException(
+            directory.overtaken();
+            fatalErrors.report(new StoreException(
                     "this manager's Raft log is an outdated copy: the cluster has continued under leader " + leader
                             + ". On the next start, this manager replicates the state from the other managers and discards "
                             + "changes that were written only here"));
         } catch (StoreException unwritable) {
-            trouble.report(unwritable);
+            fatalErrors.report(unwritable);
         }
     }
 }

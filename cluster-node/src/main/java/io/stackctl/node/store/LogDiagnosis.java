@@ -13,14 +13,14 @@ import org.rocksdb.RocksDBException;
 final class LogDiagnosis {
     private LogDiagnosis() {}
 
-    static StoreException of(RaftDirectory folder, DiskSpace space) {
+    static StoreException of(RaftDirectory directory, DiskSpace space) {
         try (var options = RocksSettings.database();
                 var columns = RocksSettings.columns()) {
-            open(options, folder.logFolder(), RocksSettings.families(columns));
+            open(options, directory.logDirectory(), RocksSettings.families(columns));
             return space.explain("cannot start Raft");
         } catch (RocksDBException failed) {
             return new StoreException(
-                    "cannot open the Raft log in " + folder.logFolder() + ": " + failed.getMessage()
+                    "cannot open the Raft log in " + directory.logDirectory() + ": " + failed.getMessage()
                             + ". Restore the data directory from a copy, or empty it and rejoin the cluster",
                     failed);
         }

@@ -28,13 +28,13 @@ final class LogEncryption implements LogEntryCodecFactory {
     private static final long NOT_OPENING = -1;
 
     private final DataCiphers keys;
-    private final FatalErrors trouble;
+    private final FatalErrors fatalErrors;
     /** The index of the last entry with an unknown key that was read while the storage was opening. */
     private volatile long lastWithoutKey = NOT_OPENING;
 
-    LogEncryption(DataCiphers keys, FatalErrors trouble) {
+    LogEncryption(DataCiphers keys, FatalErrors fatalErrors) {
         this.keys = keys;
-        this.trouble = trouble;
+        this.fatalErrors = fatalErrors;
     }
 
     /**
@@ -52,7 +52,7 @@ final class LogEncryption implements LogEntryCodecFactory {
         long last = lastWithoutKey;
         lastWithoutKey = NOT_OPENING;
         if (last >= firstIndex) {
-            throw trouble.failing(noKey(last));
+            throw fatalErrors.failing(noKey(last));
         }
     }
 
@@ -88,7 +88,7 @@ final class LogEncryption implements LogEntryCodecFactory {
             try {
                 return decode(bytes, plain);
             } catch (StoreException unreadable) {
-                throw trouble.failing(unreadable);
+                throw fatalErrors.failing(unreadable);
             }
         };
     }

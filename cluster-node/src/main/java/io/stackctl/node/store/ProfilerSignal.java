@@ -23,7 +23,7 @@ final class ProfilerSignal {
 
     private static void loadRaft() {
         try {
-            var before = handle(nobody());
+            var before = handle(ignoreHandler());
             try {
                 Class.forName(NodeImpl.class.getName());
             } finally {
@@ -45,7 +45,7 @@ final class ProfilerSignal {
                 .invoke(null, signal, handler);
     }
 
-    static Object nobody() throws ReflectiveOperationException {
+    static Object ignoreHandler() throws ReflectiveOperationException {
         return Class.forName("sun.misc.SignalHandler").getField("SIG_IGN").get(null);
     }
 }

@@ -36,22 +36,22 @@ final class Proposal implements Closure {
      * log can decide the proposal, and nothing else may be proposed until then. Giving up would leave the cluster
      * without a leader until the next election, which a single manager never holds.
      *
-     * @param patience the interval after which to check leadership and warn that the log is stalled
+     * @param timeout the interval after which to check leadership and warn that the log is stalled
      */
-    ProposalOutcome await(Duration patience, BooleanSupplier leads) throws InterruptedException {
-        boolean told = false;
+    ProposalOutcome await(Duration timeout, BooleanSupplier isLeader) throws InterruptedException {
+        boolean reported = false;
         while (true) {
             try {
-                return outcome.get(patience.toNanos(), TimeUnit.NANOSECONDS);
+                return outcome.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
             } catch (TimeoutException late) {
-                if (!leads.getAsBoolean()) {
-                    return new ProposalOutcome.Unknown("no response within " + patience.toSeconds() + " s");
+                if (!isLeader.getAsBoolean()) {
+                    return new ProposalOutcome.Unknown("no response within " + timeout.toSeconds() + " s");
                 }
-                if (!told) {
-                    told = true;
+                if (!reported) {
+                    reported = true;
                     LOG.warn(
                             "the Raft log has accepted no entry for {} s: the disk that holds the data directory is not responding",
-                            patience.toSeconds());
+                            timeout.toSeconds());
                 }
             } catch (ExecutionException impossible) {
                 throw new IllegalStateException("a proposal unexpectedly completed with an exception", impossible);

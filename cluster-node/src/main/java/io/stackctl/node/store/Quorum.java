@@ -16,13 +16,13 @@ public interface Quorum {
     List<Peer> counting();
 
     /** Whether this manager permanently abandoned the other voter when it recovered the cluster alone. */
-    boolean gaveUp(Peer other);
+    boolean abandoned(Peer other);
 
     /**
      * Returns the voters that recently responded to this leader, including itself; empty if this manager is not the
      * leader.
      */
-    List<Peer> answering();
+    List<Peer> responsiveVoters();
 
     /**
      * Adds a manager as a voter once it has caught up with the log. Retries on transient failures, such as another

@@ -23,13 +23,13 @@ import org.jspecify.annotations.Nullable;
  */
 /** The directory with one voter's Raft data, locked by one process at a time. */
 final class RaftDirectory implements AutoCloseable {
-    private final Path folder;
+    private final Path directory;
     private final FileChannel lockFile;
     private final DataKeys keys;
     private final Identity identity;
 
-    private RaftDirectory(Path folder, FileChannel lockFile, Identity identity, DataKeys keys) {
-        this.folder = folder;
+    private RaftDirectory(Path directory, FileChannel lockFile, Identity identity, DataKeys keys) {
+        this.directory = directory;
         this.lockFile = lockFile;
         this.identity = identity;
         this.keys = keys;
@@ -39,16 +39,16 @@ final class RaftDirectory implements AutoCloseable {
      * Locks the directory for this voter, creating it if necessary. {@code keys} must belong to the directory and be
      * unlocked.
      */
-    static RaftDirectory open(Path folder, Peer self, DataKeys keys) throws StoreException {
+    static RaftDirectory open(Path directory, Peer self, DataKeys keys) throws StoreException {
         try {
-            DurableFiles.createPrivateFolder(folder);
-            var lockFile = lock(folder);
+            DurableFiles.createPrivateDirectory(directory);
+            var lockFile = lock(directory);
             try {
-                var identity = Identity.of(folder.resolve("identity"), self);
+                var identity = Identity.of(directory.resolve("identity"), self);
                 keys.ensure(identity.opened());
-                var data = new RaftDirectory(folder, lockFile, identity, keys);
+                var data = new RaftDirectory(directory, lockFile, identity, keys);
                 if (identity.overtaken()) {
-                    data.beginAnew();
+                    data.reset();
                 }
                 return data;
             } catch (StoreException | IOException | RuntimeException failed) {
@@ -56,12 +56,12 @@ final class RaftDirectory implements AutoCloseable {
                 throw failed;
             }
         } catch (IOException failed) {
-            throw new StoreException("cannot use the data directory " + folder + ": " + failed, failed);
+            throw new StoreException("cannot use the data directory " + directory + ": " + failed, failed);
         }
     }
 
-    private static FileChannel lock(Path folder) throws IOException, StoreException {
-        var file = FileChannel.open(folder.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+    private static FileChannel lock(Path directory) throws IOException, StoreException {
+        var file = FileChannel.open(directory.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         FileLock lock;
         try {
             lock = file.tryLock();
@@ -71,14 +71,14 @@ final class RaftDirectory implements AutoCloseable {
             file.close();
             throw failed;
         }
-        return held(lock, file, folder);
+        return held(lock, file, directory);
     }
 
-    private static FileChannel held(@Nullable FileLock lock, FileChannel file, Path folder)
+    private static FileChannel held(@Nullable FileLock lock, FileChannel file, Path directory)
             throws IOException, StoreException {
         if (lock == null) {
             file.close();
-            throw new StoreException("the data directory " + folder
+            throw new StoreException("the data directory " + directory
                     + " is in use by another process: stop that process, or choose another directory");
         }
         return file;
@@ -90,9 +90,9 @@ final class RaftDirectory implements AutoCloseable {
             return;
         }
         for (var needed :
-                new Path[] {logFolder().resolve("CURRENT"), metaFolder().resolve(VoteFile.NAME)}) {
+                new Path[] {logDirectory().resolve("CURRENT"), metaDirectory().resolve(VoteFile.NAME)}) {
             if (!Files.exists(needed)) {
-                throw new StoreException("the data directory " + folder + " is incomplete: " + needed
+                throw new StoreException("the data directory " + directory + " is incomplete: " + needed
                         + " is missing. Restore the directory, or empty it and rejoin the cluster");
             }
         }
@@ -106,10 +106,10 @@ final class RaftDirectory implements AutoCloseable {
     /** Records that the log was opened, so that it must exist from now on. */
     void opened() throws StoreException {
         try {
-            DurableFiles.syncFolder(folder);
+            DurableFiles.syncDirectory(directory);
             identity.markOpened();
         } catch (IOException failed) {
-            throw new StoreException("cannot write to the data directory " + folder + ": " + failed, failed);
+            throw new StoreException("cannot write to the data directory " + directory + ": " + failed, failed);
         }
     }
 
@@ -118,12 +118,12 @@ final class RaftDirectory implements AutoCloseable {
         try {
             identity.markOvertaken();
         } catch (IOException failed) {
-            throw new StoreException("cannot write to the data directory " + folder + ": " + failed, failed);
+            throw new StoreException("cannot write to the data directory " + directory + ": " + failed, failed);
         }
     }
 
-    private void beginAnew() throws IOException {
-        for (var part : List.of(logFolder(), metaFolder(), snapshotFolder())) {
+    private void reset() throws IOException {
+        for (var part : List.of(logDirectory(), metaDirectory(), snapshotDirectory())) {
             DurableFiles.remove(part);
         }
         // Done last, so that an interrupted reset is repeated at the next start.
@@ -131,15 +131,15 @@ final class RaftDirectory implements AutoCloseable {
     }
 
     /** Whether this voter abandoned the other voter when it recovered the cluster alone. */
-    boolean gaveUp(Peer other) {
-        return identity.gaveUp(other.toString());
+    boolean abandoned(Peer other) {
+        return identity.abandoned(other.toString());
     }
 
     void giveUp(List<Peer> others) throws StoreException {
         try {
             identity.giveUp(others.stream().map(Peer::toString).toList());
         } catch (IOException failed) {
-            throw new StoreException("cannot write to the data directory " + folder + ": " + failed, failed);
+            throw new StoreException("cannot write to the data directory " + directory + ": " + failed, failed);
         }
     }
 
@@ -183,29 +183,29 @@ final class RaftDirectory implements AutoCloseable {
     }
 
     private List<Path> snapshots() throws IOException {
-        if (!Files.isDirectory(snapshotFolder())) {
+        if (!Files.isDirectory(snapshotDirectory())) {
             return List.of();
         }
-        try (var files = Files.walk(snapshotFolder())) {
+        try (var files = Files.walk(snapshotDirectory())) {
             return files.filter(file -> file.endsWith(SnapshotFile.NAME)).toList();
         }
     }
 
-    Path logFolder() {
-        return folder.resolve("log");
+    Path logDirectory() {
+        return directory.resolve("log");
     }
 
-    Path metaFolder() {
-        return folder.resolve("meta");
+    Path metaDirectory() {
+        return directory.resolve("meta");
     }
 
-    Path snapshotFolder() {
-        return folder.resolve("snapshot");
+    Path snapshotDirectory() {
+        return directory.resolve("snapshot");
     }
 
     @Override
     public String toString() {
-        return folder.toString();
+        return directory.toString();
     }
 
     @Override
@@ -213,7 +213,7 @@ final class RaftDirectory implements AutoCloseable {
         try {
             lockFile.close();
         } catch (IOException failed) {
-            throw new IllegalStateException("cannot release " + folder, failed);
+            throw new IllegalStateException("cannot release " + directory, failed);
         }
     }
 }

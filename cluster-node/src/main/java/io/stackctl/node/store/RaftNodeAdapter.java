@@ -13,15 +13,15 @@ import org.slf4j.LoggerFactory;
 final class RaftNodeAdapter implements ClusterStateMachine.Raft {
     private static final Logger LOG = LoggerFactory.getLogger(RaftNodeAdapter.class);
 
-    private final RaftDirectory folder;
+    private final RaftDirectory directory;
     private final Node node;
     private final Peer self;
     private final Consumer<Closure> snapshot;
     private final IssuerSnapshots certifying;
 
     /** {@code snapshot} takes a snapshot if the store is open. */
-    RaftNodeAdapter(RaftDirectory folder, Node node, Peer self, Consumer<Closure> snapshot) {
-        this.folder = folder;
+    RaftNodeAdapter(RaftDirectory directory, Node node, Peer self, Consumer<Closure> snapshot) {
+        this.directory = directory;
         this.node = node;
         this.self = self;
         this.snapshot = snapshot;
@@ -57,7 +57,7 @@ final class RaftNodeAdapter implements ClusterStateMachine.Raft {
     @Override
     public void voters(List<Peer> voters) throws StoreException {
         if (voters.contains(self)) {
-            folder.opened();
+            directory.opened();
         }
     }
 

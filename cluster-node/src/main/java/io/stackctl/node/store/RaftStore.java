@@ -48,10 +48,10 @@ public final class RaftStore implements Store {
     private volatile @Nullable Running running;
     private volatile @Nullable Thread tuning;
     /** Kept after the store is closed, so that a late reader never sees a state older than the one it waited for. */
-    private volatile @Nullable ClusterStateMachine machine;
+    private volatile @Nullable ClusterStateMachine stateMachine;
 
     /**
-     * @param folder this voter's data directory; created at the first start and locked by one process at a time
+     * @param directory this voter's data directory; created at the first start and locked by one process at a time
      * @param founders the voters of a new cluster, including this one; empty for a joining manager. Ignored once a log
      *     exists
      * @param channels the channels to the other managers
@@ -60,7 +60,7 @@ public final class RaftStore implements Store {
      * @param beforeWrite runs before entries are written to the log; does nothing except in tests of slow disks
      */
     record Settings(
-            Path folder,
+            Path directory,
             Peer self,
             List<Peer> founders,
             PeerChannels channels,
@@ -71,8 +71,14 @@ public final class RaftStore implements Store {
             founders = List.copyOf(founders);
         }
 
-        Settings(Path folder, Peer self, List<Peer> founders, PeerChannels ways, SnapshotRule snapshots, Sync sync) {
-            this(folder, self, founders, ways, snapshots, sync, () -> {});
+        Settings(
+                Path directory,
+                Peer self,
+                List<Peer> founders,
+                PeerChannels channels,
+                SnapshotRule snapshots,
+                Sync sync) {
+            this(directory, self, founders, channels, snapshots, sync, () -> {});
         }
     }
 
@@ -84,24 +90,24 @@ public final class RaftStore implements Store {
 
     /** The resources that exist between start and close. */
     private record Running(
-            RaftDirectory folder,
+            RaftDirectory directory,
             Node node,
-            ClusterStateMachine machine,
+            ClusterStateMachine stateMachine,
             SnapshotHeader seal,
             StorageFactory storage,
             PeerChannels channels,
-            FatalErrors trouble) {
+            FatalErrors fatalErrors) {
         /** Until this is true, Raft is still reading its log, does not know its own state and accepts no calls. */
-        boolean begun() {
+        boolean initialized() {
             return node.getNodeState() != State.STATE_UNINITIALIZED;
         }
 
         Voters voters() {
-            return new Voters(node, folder, storage.voters());
+            return new Voters(node, directory, storage.voters());
         }
 
         RaftService.Served served() {
-            var leaders = new KnownLeaders(folder, voters(), machine, trouble);
+            var leaders = new KnownLeaders(directory, voters(), stateMachine, fatalErrors);
             return new RaftService.Served((RaftServerService) node, channels, seal, leaders);
         }
     }
@@ -118,60 +124,65 @@ public final class RaftStore implements Store {
     }
 
     /** Returns the store of the manager that creates, or created, the cluster. */
-    public static RaftStore ofFounder(Path folder, DataKeys keys, Peer self, PeerChannels channels, FatalExit fatal) {
-        var settings = new Settings(folder, self, List.of(self), channels, SnapshotRule.NORMAL, Sync.ALL);
+    public static RaftStore ofFounder(
+            Path directory, DataKeys keys, Peer self, PeerChannels channels, FatalExit fatal) {
+        var settings = new Settings(directory, self, List.of(self), channels, SnapshotRule.NORMAL, Sync.ALL);
         return new RaftStore(settings, Optional.of(keys), fatal);
     }
 
     /** Returns the store of a manager that joins, or joined, a cluster. It waits until the leader makes it a voter. */
-    public static RaftStore ofJoiner(Path folder, DataKeys keys, Peer self, PeerChannels channels, FatalExit fatal) {
-        var settings = new Settings(folder, self, List.of(), channels, SnapshotRule.NORMAL, Sync.ALL);
+    public static RaftStore ofJoiner(Path directory, DataKeys keys, Peer self, PeerChannels channels, FatalExit fatal) {
+        var settings = new Settings(directory, self, List.of(), channels, SnapshotRule.NORMAL, Sync.ALL);
         return new RaftStore(settings, Optional.of(keys), fatal);
     }
 
     @Override
     public void start(Listener listener) throws StoreException {
-        var found = keys.isPresent() ? keys.get() : DataKeys.in(settings.folder);
-        var folder = RaftDirectory.open(settings.folder, settings.self, found);
+        var found = keys.isPresent() ? keys.get() : DataKeys.in(settings.directory);
+        var directory = RaftDirectory.open(settings.directory, settings.self, found);
         try {
-            folder.checkComplete();
-            start(folder, listener);
+            directory.checkComplete();
+            start(directory, listener);
         } catch (StoreException | RuntimeException failed) {
-            folder.close();
+            directory.close();
             throw failed;
         }
     }
 
-    private void start(RaftDirectory folder, Listener listener) throws StoreException {
+    private void start(RaftDirectory directory, Listener listener) throws StoreException {
         RocksSettings.register();
         ProfilerSignal.keep();
-        var trouble = new FatalErrors(fatal);
-        var space = new DiskSpace(settings.folder);
-        var storage = new StorageFactory(folder.keys(), trouble, space, settings.beforeWrite);
-        var seal = new SnapshotHeader(folder.keys(), SnapshotFile.NAME);
+        var fatalErrors = new FatalErrors(fatal);
+        var space = new DiskSpace(settings.directory);
+        var storage = new StorageFactory(directory.keys(), fatalErrors, space, settings.beforeWrite);
+        var seal = new SnapshotHeader(directory.keys(), SnapshotFile.NAME);
         var peer = settings.self.id();
         // jraft requires a registered address for this peer, although calls arrive through the daemon's server.
         NodeManager.getInstance().addAddress(peer.getEndpoint());
         var node = RaftServiceFactory.createRaftNode(GROUP, peer);
         var raft = new RaftNodeAdapter(
-                folder,
+                directory,
                 node,
                 settings.self,
                 done -> Optional.ofNullable(running).ifPresent(now -> now.node.snapshot(done)));
         var created =
-                new ClusterStateMachine(listener, trouble, space, new SnapshotFile(seal), settings.snapshots, raft);
-        running = new Running(folder, node, created, seal, storage, settings.channels, trouble);
-        machine = created;
-        initialise(
-                node, options(folder, seal, created, storage), storage, trouble, () -> LogDiagnosis.of(folder, space));
+                new ClusterStateMachine(listener, fatalErrors, space, new SnapshotFile(seal), settings.snapshots, raft);
+        running = new Running(directory, node, created, seal, storage, settings.channels, fatalErrors);
+        stateMachine = created;
+        initialize(
+                node,
+                options(directory, seal, created, storage),
+                storage,
+                fatalErrors,
+                () -> LogDiagnosis.of(directory, space));
         try {
-            checkVoter(node, folder);
-            folder.keys().opened(storage.lastIndex());
+            checkVoter(node, directory);
+            directory.keys().opened(storage.lastIndex());
             if (!settings.founders.isEmpty()) {
-                folder.opened();
+                directory.opened();
             }
-            trouble.started();
-            var voters = new Voters(node, folder, storage.voters());
+            fatalErrors.started();
+            var voters = new Voters(node, directory, storage.voters());
             tuning = Thread.ofVirtual()
                     .name("raft-tuning")
                     .start(new LargeClusterTuning(node, voters, settings.channels, created::state));
@@ -183,21 +194,21 @@ public final class RaftStore implements Store {
     }
 
     /** A voter that is missing from its own voter list would wait forever. The likely cause is a damaged list. */
-    private static void checkVoter(Node node, RaftDirectory folder) throws StoreException {
+    private static void checkVoter(Node node, RaftDirectory directory) throws StoreException {
         var voters = ((NodeImpl) node).getCurrentConf();
         var self = node.getNodeId().getPeerId();
-        if (folder.wasOpened() && !voters.contains(self)) {
+        if (directory.wasOpened() && !voters.contains(self)) {
             throw new StoreException(
-                    "the data in " + folder + " lists the managers " + voters + " but not this manager, " + self
+                    "the data in " + directory + " lists the managers " + voters + " but not this manager, " + self
                             + ": the data is damaged, or this node was removed as a manager");
         }
     }
 
-    private void initialise(
+    private void initialize(
             Node node,
             NodeOptions options,
             StorageFactory storage,
-            FatalErrors trouble,
+            FatalErrors fatalErrors,
             Supplier<StoreException> diagnosis)
             throws StoreException {
         try {
@@ -205,15 +216,15 @@ public final class RaftStore implements Store {
                 return;
             }
         } catch (RuntimeException failed) {
-            trouble.report(new StoreException("cannot start Raft: " + failed, failed));
+            fatalErrors.report(new StoreException("cannot start Raft: " + failed, failed));
         }
         running = null;
         storage.abandon();
-        throw trouble.first().orElseGet(diagnosis);
+        throw fatalErrors.first().orElseGet(diagnosis);
     }
 
     private NodeOptions options(
-            RaftDirectory folder, SnapshotHeader seal, ClusterStateMachine machine, StorageFactory storage) {
+            RaftDirectory directory, SnapshotHeader seal, ClusterStateMachine stateMachine, StorageFactory storage) {
         var options = new TransportOptions(settings.self.toString(), settings.channels, seal);
         var raft = options.getRaftOptions();
         raft.setSync(settings.sync == Sync.ALL);
@@ -229,11 +240,11 @@ public final class RaftStore implements Store {
         options.setSnapshotIntervalSecs(0);
         options.setInitialConf(
                 new Configuration(settings.founders.stream().map(Peer::id).toList()));
-        options.setFsm(machine);
+        options.setFsm(stateMachine);
         options.setServiceFactory(storage);
-        options.setLogUri(folder.logFolder().toString());
-        options.setRaftMetaUri(folder.metaFolder().toString());
-        options.setSnapshotUri(folder.snapshotFolder().toString());
+        options.setLogUri(directory.logDirectory().toString());
+        options.setRaftMetaUri(directory.metaDirectory().toString());
+        options.setSnapshotUri(directory.snapshotDirectory().toString());
         options.setDisableCli(true);
         options.setEnableMetrics(false);
         options.setSharedElectionTimer(true);
@@ -245,17 +256,17 @@ public final class RaftStore implements Store {
 
     @Override
     public ClusterState state() {
-        var known = machine;
+        var known = stateMachine;
         return known == null ? ClusterState.EMPTY : known.state();
     }
 
     @Override
     public ProposalOutcome propose(Transaction transaction, long term) throws InterruptedException {
         var now = running;
-        if (now == null || now.machine.leaderTerm() != term) {
+        if (now == null || now.stateMachine.leaderTerm() != term) {
             return new ProposalOutcome.NotLeader();
         }
-        return switch (TransactionDryRun.of(now.machine.state(), transaction)) {
+        return switch (TransactionDryRun.of(now.stateMachine.state(), transaction)) {
             case TransactionDryRun.Failed(var outcome) -> outcome;
             case TransactionDryRun.Passed passed -> propose(now, passed, term);
         };
@@ -267,16 +278,16 @@ public final class RaftStore implements Store {
         var task = new Task(ByteBuffer.wrap(passed.entry().toArray()), proposal);
         task.setExpectedTerm(term);
         now.node.apply(task);
-        return proposal.await(StoreLimits.PROPOSAL_WAIT, () -> now.machine.leaderTerm() == term);
+        return proposal.await(StoreLimits.PROPOSAL_WAIT, () -> now.stateMachine.leaderTerm() == term);
     }
 
     /** Returns the voters and leader; empty before the log is open and after the store is closed. */
     public Optional<Quorum> quorum() {
-        return begun().map(Running::voters);
+        return initialized().map(Running::voters);
     }
 
-    private Optional<Running> begun() {
-        return Optional.ofNullable(running).filter(Running::begun);
+    private Optional<Running> initialized() {
+        return Optional.ofNullable(running).filter(Running::initialized);
     }
 
     /** Returns the gRPC service that other managers call. It is served for as long as they may reach this manager. */
@@ -284,7 +295,9 @@ public final class RaftStore implements Store {
         // The process may outlive a failure, and a store that has failed must not vote or acknowledge anything.
         return new RaftService(
                 settings.self.toString(),
-                () -> begun().filter(now -> now.trouble.first().isEmpty()).map(Running::served));
+                () -> initialized()
+                        .filter(now -> now.fatalErrors.first().isEmpty())
+                        .map(Running::served));
     }
 
     /**
@@ -298,13 +311,13 @@ public final class RaftStore implements Store {
         if (now == null) {
             return false;
         }
-        if (!now.folder.keys().hasOlder() || dropOlder(now)) {
+        if (!now.directory.keys().hasOlder() || dropOlder(now)) {
             return true;
         }
         if (!snapshotTaken(now)) {
             return false;
         }
-        now.folder.resealSnapshots();
+        now.directory.resealSnapshots();
         return dropOlder(now);
     }
 
@@ -331,7 +344,7 @@ public final class RaftStore implements Store {
     }
 
     private static boolean dropOlder(Running now) throws IOException {
-        boolean dropped = now.folder.keys().dropOlder(now.storage.firstIndex(), now.folder.keysOfSnapshots());
+        boolean dropped = now.directory.keys().dropOlder(now.storage.firstIndex(), now.directory.keysOfSnapshots());
         if (dropped) {
             LOG.info("the Raft log and snapshots are now encrypted only with the new key");
         }
@@ -348,12 +361,12 @@ public final class RaftStore implements Store {
         handOver(now);
         running = null;
         shutDown(now.node);
-        now.folder.close();
+        now.directory.close();
     }
 
     /** Transfers leadership, so that the other managers need not wait for the election timeout. */
     private static void handOver(Running now) {
-        if (now.machine.leaderTerm() == ClusterStateMachine.NOT_LEADING
+        if (now.stateMachine.leaderTerm() == ClusterStateMachine.NOT_LEADING
                 || now.voters().voters().size() < 2) {
             return;
         }

@@ -24,43 +24,43 @@ public final class RestoredLog {
     /**
      * Creates the data, and returns once it is on disk.
      *
-     * @param folder must be empty or not exist
+     * @param directory must be empty or not exist
      * @param self the only voter from then on
      */
-    public static void write(Path folder, Peer self, ClusterState state) throws StoreException {
-        var data = RaftDirectory.open(folder, self, DataKeys.in(folder));
+    public static void write(Path directory, Peer self, ClusterState state) throws StoreException {
+        var data = RaftDirectory.open(directory, self, DataKeys.in(directory));
         try {
-            vote(data, folder);
+            vote(data, directory);
             snapshot(data, self, state);
-            DurableFiles.syncFolder(folder);
+            DurableFiles.syncDirectory(directory);
         } catch (IOException failed) {
             throw new StoreException(
-                    "cannot write to the data directory " + folder + ": " + failed.getMessage(), failed);
+                    "cannot write to the data directory " + directory + ": " + failed.getMessage(), failed);
         } finally {
             data.close();
         }
     }
 
     /** Writes the vote with the snapshot's term, so that the first election uses a later term. */
-    private static void vote(RaftDirectory data, Path folder) throws IOException, StoreException {
-        DurableFiles.createPrivateFolder(data.metaFolder());
-        var trouble = new FatalErrors((_, _) -> {});
-        var vote = new VoteFile(data.metaFolder(), trouble, new DiskSpace(folder));
+    private static void vote(RaftDirectory data, Path directory) throws IOException, StoreException {
+        DurableFiles.createPrivateDirectory(data.metaDirectory());
+        var fatalErrors = new FatalErrors((_, _) -> {});
+        var vote = new VoteFile(data.metaDirectory(), fatalErrors, new DiskSpace(directory));
         if (!vote.setTermAndVotedFor(TERM, PeerId.emptyPeer())) {
-            throw trouble.first().orElseThrow();
+            throw fatalErrors.first().orElseThrow();
         }
     }
 
     private static void snapshot(RaftDirectory data, Peer self, ClusterState state) throws IOException {
-        DurableFiles.createPrivateFolder(data.snapshotFolder());
-        var storage = new LocalSnapshotStorage(data.snapshotFolder().toString(), "", new RaftOptions());
+        DurableFiles.createPrivateDirectory(data.snapshotDirectory());
+        var storage = new LocalSnapshotStorage(data.snapshotDirectory().toString(), "", new RaftOptions());
         if (!storage.init(null)) {
-            throw new IOException("Raft cannot use the directory " + data.snapshotFolder());
+            throw new IOException("Raft cannot use the directory " + data.snapshotDirectory());
         }
         try {
             var writer = storage.create();
             if (writer == null) {
-                throw new IOException("Raft cannot create a snapshot in " + data.snapshotFolder());
+                throw new IOException("Raft cannot create a snapshot in " + data.snapshotDirectory());
             }
             var file = Path.of(writer.getPath(), SnapshotFile.NAME);
             var seal = new SnapshotHeader(data.keys(), SnapshotFile.NAME);
@@ -74,8 +74,8 @@ public final class RestoredLog {
                 throw new IOException("Raft rejected the snapshot");
             }
             writer.close();
-            DurableFiles.syncFolder(data.snapshotFolder());
-            if (Files.notExists(data.snapshotFolder().resolve("snapshot_" + INDEX))) {
+            DurableFiles.syncDirectory(data.snapshotDirectory());
+            if (Files.notExists(data.snapshotDirectory().resolve("snapshot_" + INDEX))) {
                 throw new IOException("Raft did not save the snapshot");
             }
         } finally {

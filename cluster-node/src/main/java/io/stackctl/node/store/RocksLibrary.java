@@ -58,11 +58,11 @@ final class RocksLibrary {
 
     private static void loadFromJar() {
         try {
-            var folder = Files.createTempDirectory("stackd-library");
+            var directory = Files.createTempDirectory("stackd-library");
             try {
-                NativeLibraryLoader.getInstance().loadLibrary(folder.toString());
+                NativeLibraryLoader.getInstance().loadLibrary(directory.toString());
             } finally {
-                remove(folder);
+                remove(directory);
             }
         } catch (IOException noRoom) {
             throw new UncheckedIOException(
@@ -71,12 +71,12 @@ final class RocksLibrary {
         }
     }
 
-    private static void remove(Path folder) throws IOException {
-        try (var files = Files.newDirectoryStream(folder)) {
+    private static void remove(Path directory) throws IOException {
+        try (var files = Files.newDirectoryStream(directory)) {
             for (var file : files) {
                 Files.delete(file);
             }
         }
-        Files.delete(folder);
+        Files.delete(directory);
     }
 }

@@ -96,10 +96,10 @@ final class StateParts {
         if (head.kind != HEAD || head.plain.size() != HEAD_BYTES) {
             throw new DecodeException("its first part is invalid");
         }
-        var words = ByteBuffer.wrap(head.plain.toArray());
-        long index = words.getLong();
-        var revision = new Revision(words.getLong());
-        var at = Instant.ofEpochSecond(words.getLong(), words.getInt());
+        var buffer = ByteBuffer.wrap(head.plain.toArray());
+        long index = buffer.getLong();
+        var revision = new Revision(buffer.getLong());
+        var at = Instant.ofEpochSecond(buffer.getLong(), buffer.getInt());
         return new Snapshot(content(input).restoredAs(revision, at), index);
     }
 

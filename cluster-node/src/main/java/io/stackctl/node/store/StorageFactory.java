@@ -18,23 +18,23 @@ import org.jspecify.annotations.Nullable;
 final class StorageFactory implements JRaftServiceFactory {
     private final JRaftServiceFactory standard = new DefaultJRaftServiceFactory();
     private final LogEncryption encryption;
-    private final FatalErrors trouble;
+    private final FatalErrors fatalErrors;
     private final DiskSpace space;
     private final Runnable beforeWrite;
     private final VoterHistory voters = new VoterHistory();
     private @Nullable LogStorage log;
 
-    StorageFactory(DataCiphers sealing, FatalErrors trouble, DiskSpace space, Runnable beforeWrite) {
+    StorageFactory(DataCiphers sealing, FatalErrors fatalErrors, DiskSpace space, Runnable beforeWrite) {
         this.beforeWrite = beforeWrite;
-        encryption = new LogEncryption(sealing, trouble);
-        this.trouble = trouble;
+        encryption = new LogEncryption(sealing, fatalErrors);
+        this.fatalErrors = fatalErrors;
         this.space = space;
     }
 
     @Override
     public LogStorage createLogStorage(String uri, RaftOptions options) {
         var storage = standard.createLogStorage(uri, options);
-        log = new CheckedLogStorage(storage, encryption, trouble, space, beforeWrite, voters);
+        log = new CheckedLogStorage(storage, encryption, fatalErrors, space, beforeWrite, voters);
         return log;
     }
 
@@ -68,7 +68,7 @@ final class StorageFactory implements JRaftServiceFactory {
 
     @Override
     public RaftMetaStorage createRaftMetaStorage(String uri, RaftOptions options) {
-        return new VoteFile(Path.of(uri), trouble, space);
+        return new VoteFile(Path.of(uri), fatalErrors, space);
     }
 
     @Override

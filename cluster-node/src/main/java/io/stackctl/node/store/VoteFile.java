@@ -20,25 +20,25 @@ final class VoteFile implements RaftMetaStorage {
     private static final Pattern LINE = Pattern.compile("term (\\d{1,18}) vote (\\S+) sum ([0-9a-f]{1,8})\n");
 
     private final Path file;
-    private final FatalErrors trouble;
+    private final FatalErrors fatalErrors;
     private final DiskSpace space;
     private long term;
     private PeerId vote = PeerId.emptyPeer();
 
-    VoteFile(Path folder, FatalErrors trouble, DiskSpace space) {
-        this.file = folder.resolve(NAME);
-        this.trouble = trouble;
+    VoteFile(Path directory, FatalErrors fatalErrors, DiskSpace space) {
+        this.file = directory.resolve(NAME);
+        this.fatalErrors = fatalErrors;
         this.space = space;
     }
 
     @Override
     public synchronized boolean init(RaftMetaStorageOptions options) {
         try {
-            DurableFiles.createPrivateFolder(DurableFiles.folderOf(file));
+            DurableFiles.createPrivateDirectory(DurableFiles.directoryOf(file));
             // The file is created at the first start, so a file that is missing later has been lost.
             return Files.exists(file) ? read(Files.readAllBytes(file)) : setTermAndVotedFor(term, vote);
         } catch (IOException failed) {
-            trouble.report(new StoreException("cannot read the Raft vote file " + file + ": " + failed, failed));
+            fatalErrors.report(new StoreException("cannot read the Raft vote file " + file + ": " + failed, failed));
             return false;
         }
     }
@@ -46,7 +46,7 @@ final class VoteFile implements RaftMetaStorage {
     private boolean read(byte[] content) {
         var line = LINE.matcher(new String(content, StandardCharsets.US_ASCII));
         if (!line.matches() || !line.group(3).equals(sum(line.group(1), line.group(2)))) {
-            trouble.report(new StoreException("the Raft vote file " + file
+            fatalErrors.report(new StoreException("the Raft vote file " + file
                     + " is damaged: restore the data directory from a copy, or empty it and rejoin the cluster"));
             return false;
         }
@@ -72,7 +72,7 @@ final class VoteFile implements RaftMetaStorage {
             return true;
         } catch (IOException failed) {
             // jraft ignores the result in some places, and would continue with a vote that a restart forgets.
-            throw trouble.failing(space.explain("cannot write the Raft vote file (" + failed.getMessage() + ")"));
+            throw fatalErrors.failing(space.explain("cannot write the Raft vote file (" + failed.getMessage() + ")"));
         }
     }
 

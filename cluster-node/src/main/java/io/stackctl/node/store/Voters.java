@@ -23,12 +23,12 @@ final class Voters implements Quorum {
     private static final byte[] NO_CONTEXT = {};
 
     private final Node node;
-    private final RaftDirectory folder;
+    private final RaftDirectory directory;
     private final VoterHistory history;
 
-    Voters(Node node, RaftDirectory folder, VoterHistory history) {
+    Voters(Node node, RaftDirectory directory, VoterHistory history) {
         this.node = node;
-        this.folder = folder;
+        this.directory = directory;
         this.history = history;
     }
 
@@ -63,8 +63,8 @@ final class Voters implements Quorum {
 
     /** If the other manager is still a voter, the recovery did not complete. */
     @Override
-    public boolean gaveUp(Peer other) {
-        return folder.gaveUp(other) && !voters().contains(other);
+    public boolean abandoned(Peer other) {
+        return directory.abandoned(other) && !voters().contains(other);
     }
 
     /** Whether this manager is the only voter. */
@@ -73,7 +73,7 @@ final class Voters implements Quorum {
     }
 
     @Override
-    public List<Peer> answering() {
+    public List<Peer> responsiveVoters() {
         try {
             return node.listAlivePeers().stream().map(Peer::of).toList();
         } catch (IllegalStateException doesNotLead) {
@@ -83,7 +83,7 @@ final class Voters implements Quorum {
 
     @Override
     public Voted add(Peer voter, Duration limit) throws InterruptedException {
-        if (gaveUp(voter)) {
+        if (abandoned(voter)) {
             return new Voted.Failed(
                     "that manager was abandoned when this manager recovered the cluster; run \"stackctl cluster "
                             + "recover\" again to remove it from the cluster");
@@ -154,7 +154,7 @@ final class Voters implements Quorum {
                     "this manager has never been a voter, so it may be missing changes that the other managers committed");
         }
         try {
-            folder.giveUp(
+            directory.giveUp(
                     voters().stream().filter(voter -> !voter.id().equals(self)).toList());
         } catch (StoreException unwritable) {
             return new Voted.Failed(String.valueOf(unwritable.getMessage()));
@@ -168,14 +168,14 @@ final class Voters implements Quorum {
         var outcome = new CompletableFuture<Status>();
         // The timeout is enforced here, because jraft's own timer would wake up a thousand times a second from then
         // on.
-        var answer = new ReadIndexClosure(-1) {
+        var response = new ReadIndexClosure(-1) {
             @Override
             public void run(Status status, long index, byte[] context) {
                 outcome.complete(status);
             }
         };
         try {
-            node.readIndex(NO_CONTEXT, answer);
+            node.readIndex(NO_CONTEXT, response);
         } catch (IllegalStateException closing) {
             return false;
         }

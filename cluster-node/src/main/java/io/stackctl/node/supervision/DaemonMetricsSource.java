@@ -15,7 +15,7 @@ import java.util.Optional;
 /** Supplies the daemon's state to the metrics endpoint and the supervisor. */
 public record DaemonMetricsSource(EventLoops loops, CurrentMembership current) implements MetricsSource {
     /** Far longer than a responsive event loop needs (microseconds), and shorter than supervisors' timeouts. */
-    private static final Duration ANSWER = Duration.ofSeconds(5);
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(5);
 
     @Override
     public Optional<NodeMetricsSnapshot> node() {
@@ -51,7 +51,7 @@ public record DaemonMetricsSource(EventLoops loops, CurrentMembership current) i
     @Override
     public boolean alive() {
         try {
-            return loops.getOn(ANSWER);
+            return loops.getOn(RESPONSE_TIMEOUT);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return false;

@@ -31,7 +31,7 @@ public final class DaemonMonitoring implements AutoCloseable {
      * @param environment the process environment, which names the supervisor's socket
      */
     public void up(Map<String, String> environment) {
-        supervisor = SystemdNotifier.told(environment, loops, daemon::alive);
+        supervisor = SystemdNotifier.start(environment, loops, daemon::alive);
     }
 
     public MetricsSource measured() {

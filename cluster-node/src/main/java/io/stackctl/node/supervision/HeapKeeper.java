@@ -9,8 +9,8 @@ import java.util.concurrent.TimeUnit;
  * whenever the heap has doubled, so pauses become rarer in proportion as they become longer.
  */
 public final class HeapKeeper {
-    private static final Duration LOOK = Duration.ofSeconds(1);
-    private static final long LITTLE = 48L << 20;
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+    private static final long SMALL_HEAP_BYTES = 48L << 20;
 
     private final Runtime runtime = Runtime.getRuntime();
     /** The heap size after the last collection, including free space. */
@@ -23,8 +23,8 @@ public final class HeapKeeper {
     private void run() {
         try {
             while (true) {
-                TimeUnit.NANOSECONDS.sleep(LOOK.toNanos());
-                if (runtime.totalMemory() - settled > Math.max(LITTLE, settled)) {
+                TimeUnit.NANOSECONDS.sleep(POLL_INTERVAL.toNanos());
+                if (runtime.totalMemory() - settled > Math.max(SMALL_HEAP_BYTES, settled)) {
                     System.gc();
                     settled = runtime.totalMemory();
                 }

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  */
 final class SystemdNotifier implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SystemdNotifier.class);
-    private static final Duration LAST_WORD = Duration.ofSeconds(1);
+    private static final Duration FINAL_MESSAGE_WAIT = Duration.ofSeconds(1);
     private static final String SOCKET = "NOTIFY_SOCKET";
     private static final String WATCHDOG_MICROSECONDS = "WATCHDOG_USEC";
     private static final String WATCHDOG_PROCESS = "WATCHDOG_PID";
@@ -32,10 +32,10 @@ final class SystemdNotifier implements AutoCloseable {
     private final Channel channel;
     private final Thread signs;
 
-    private SystemdNotifier(Channel channel, Optional<Duration> patience, BooleanSupplier alive) {
+    private SystemdNotifier(Channel channel, Optional<Duration> timeout, BooleanSupplier alive) {
         this.channel = channel;
         this.signs =
-                Thread.ofVirtual().name("signs-of-life").unstarted(() -> patience.ifPresent(time -> sign(time, alive)));
+                Thread.ofVirtual().name("signs-of-life").unstarted(() -> timeout.ifPresent(time -> sign(time, alive)));
     }
 
     /**
@@ -45,7 +45,7 @@ final class SystemdNotifier implements AutoCloseable {
      * @param environment the process environment, which names the supervisor's socket
      * @param alive whether the daemon is responsive
      */
-    static Optional<SystemdNotifier> told(Map<String, String> environment, EventLoops loops, BooleanSupplier alive) {
+    static Optional<SystemdNotifier> start(Map<String, String> environment, EventLoops loops, BooleanSupplier alive) {
         var socket = environment.getOrDefault(SOCKET, "");
         if (socket.isEmpty() || !loops.isEpoll()) {
             return Optional.empty();
@@ -60,8 +60,8 @@ final class SystemdNotifier implements AutoCloseable {
             LOG.warn("cannot send the readiness notification to {}: {}", socket, String.valueOf(connected.cause()));
             return Optional.empty();
         }
-        var supervisor = new SystemdNotifier(connected.channel(), patience(environment), alive);
-        var _ = supervisor.say("READY=1");
+        var supervisor = new SystemdNotifier(connected.channel(), watchdogTimeout(environment), alive);
+        var _ = supervisor.send("READY=1");
         supervisor.signs.start();
         return Optional.of(supervisor);
     }
@@ -72,7 +72,7 @@ final class SystemdNotifier implements AutoCloseable {
     }
 
     /** Returns the watchdog timeout, or empty if the watchdog is not enabled for this process. */
-    private static Optional<Duration> patience(Map<String, String> environment) {
+    private static Optional<Duration> watchdogTimeout(Map<String, String> environment) {
         var process = environment.getOrDefault(WATCHDOG_PROCESS, "");
         long own = ProcessHandle.current().pid();
         return Optional.ofNullable(environment.get(WATCHDOG_MICROSECONDS))
@@ -81,30 +81,30 @@ final class SystemdNotifier implements AutoCloseable {
                 .map(text -> Duration.of(Long.parseLong(text), ChronoUnit.MICROS));
     }
 
-    private void sign(Duration patience, BooleanSupplier alive) {
+    private void sign(Duration timeout, BooleanSupplier alive) {
         try {
             while (true) {
                 if (alive.getAsBoolean()) {
-                    var _ = say("WATCHDOG=1");
+                    var _ = send("WATCHDOG=1");
                 } else {
                     LOG.error("the daemon's event loop threads are not responding");
                 }
-                TimeUnit.NANOSECONDS.sleep(patience.dividedBy(3).toNanos());
+                TimeUnit.NANOSECONDS.sleep(timeout.dividedBy(3).toNanos());
             }
         } catch (InterruptedException _) {
             // The daemon is stopping.
         }
     }
 
-    private ChannelFuture say(String word) {
-        return channel.writeAndFlush(Unpooled.copiedBuffer(word, StandardCharsets.US_ASCII));
+    private ChannelFuture send(String message) {
+        return channel.writeAndFlush(Unpooled.copiedBuffer(message, StandardCharsets.US_ASCII));
     }
 
     /** Reports that the daemon is stopping, and waits briefly in case the supervisor is slow to read. */
     @Override
     public void close() {
         signs.interrupt();
-        boolean _ = say("STOPPING=1").awaitUninterruptibly(LAST_WORD.toMillis());
+        boolean _ = send("STOPPING=1").awaitUninterruptibly(FINAL_MESSAGE_WAIT.toMillis());
         var _ = channel.close();
     }
 }

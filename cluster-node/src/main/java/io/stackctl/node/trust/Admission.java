@@ -118,10 +118,10 @@ final class Admission {
         var now = clock.instant();
         var known = current.trust().flatMap(trust -> trust.client(operator.id()));
         if (known.isPresent()) {
-            newClients.heard(operator.id(), issued, now);
+            newClients.recordKnown(operator.id(), issued, now);
         }
         var client = known.orElseThrow(
-                () -> newClients.mayBeNews(operator.id(), issued, now)
+                () -> newClients.mayBeUnreplicated(operator.id(), issued, now)
                         ? refused(
                                 Status.UNAVAILABLE, "this manager does not know the client certificate yet; try again")
                         : refused(

@@ -187,7 +187,7 @@ public final class Authority implements Issuer {
                 .addRDN(BCStyle.OU, holder.unit())
                 .addRDN(BCStyle.CN, holder.name())
                 .build();
-        var asked = proven(request);
+        var requested = proven(request);
         var end = now.plus(life);
         var last = certificate.getNotAfter().toInstant();
         try {
@@ -197,13 +197,13 @@ public final class Authority implements Issuer {
                     Date.from(now.minus(BACK_DATED)),
                     Date.from(end.isBefore(last) ? end : last),
                     new X500Principal(subject.getEncoded()),
-                    asked);
+                    requested);
             builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(false));
             builder.addExtension(
                     Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature | KeyUsage.keyEncipherment));
             builder.addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purposes(holder)));
             builder.addExtension(Extension.subjectAlternativeName, false, names(holder));
-            identify(builder, asked);
+            identify(builder, requested);
             var signed = signed(builder, key);
             return Pem.certificates(
                     Stream.concat(Stream.of(signed), above.stream()).toList());
@@ -232,11 +232,12 @@ public final class Authority implements Issuer {
     /** Verifies the request's signature and returns its public key. */
     static PublicKey proven(byte[] request) throws TrustException {
         try {
-            var asked = new JcaPKCS10CertificationRequest(request);
-            if (!asked.isSignatureValid(new JcaContentVerifierProviderBuilder().build(asked.getPublicKey()))) {
+            var signingRequest = new JcaPKCS10CertificationRequest(request);
+            if (!signingRequest.isSignatureValid(
+                    new JcaContentVerifierProviderBuilder().build(signingRequest.getPublicKey()))) {
                 throw new TrustException("the signing request is not signed with its own key");
             }
-            return asked.getPublicKey();
+            return signingRequest.getPublicKey();
         } catch (IOException
                 | GeneralSecurityException
                 | OperatorCreationException

@@ -22,22 +22,22 @@ public final class CertificateFiles {
     private static final String NODE = "swarm-node.pem";
     private static final String ROOT = "swarm-root-ca.crt";
 
-    private final Path folder;
+    private final Path directory;
     private final KeySeal seal;
 
     /** {@code seal} encrypts a manager's key. A worker's key is always stored unencrypted. */
-    public CertificateFiles(Path folder, KeySeal seal) {
-        this.folder = folder;
+    public CertificateFiles(Path directory, KeySeal seal) {
+        this.directory = directory;
         this.seal = seal;
     }
 
-    public CertificateFiles(Path folder) {
-        this(folder, KeySeal.NONE);
+    public CertificateFiles(Path directory) {
+        this(directory, KeySeal.NONE);
     }
 
     /** Returns the role in the certificate, without needing the key; empty if there is no certificate. */
     public Optional<Node.Role> role() throws IOException, TrustException {
-        var node = folder.resolve(NODE);
+        var node = directory.resolve(NODE);
         if (!Files.exists(node)) {
             return Optional.empty();
         }
@@ -46,7 +46,7 @@ public final class CertificateFiles {
                     Subject.of(Pem.certificates(Files.readString(node)).getFirst())
                             .role());
         } catch (TrustException e) {
-            throw new TrustException(folder + " is damaged: " + e.getMessage(), e);
+            throw new TrustException(directory + " is damaged: " + e.getMessage(), e);
         }
     }
 
@@ -57,8 +57,8 @@ public final class CertificateFiles {
      * @throws TrustException if their content is invalid
      */
     public Optional<NodeCredentials> read() throws IOException, TrustException {
-        var node = folder.resolve(NODE);
-        var root = folder.resolve(ROOT);
+        var node = directory.resolve(NODE);
+        var root = directory.resolve(ROOT);
         if (!Files.exists(node) || !Files.exists(root)) {
             return Optional.empty();
         }
@@ -66,7 +66,7 @@ public final class CertificateFiles {
             var text = Files.readString(node);
             return Optional.of(NodeCredentials.of(NodeCertificate.of(key(text), text), Files.readString(root)));
         } catch (TrustException e) {
-            throw new TrustException(folder + " is damaged: " + e.getMessage(), e);
+            throw new TrustException(directory + " is damaged: " + e.getMessage(), e);
         }
     }
 
@@ -83,7 +83,7 @@ public final class CertificateFiles {
      * Rewrites the key unless it is already stored as required: encrypted with the current data key, or unencrypted.
      */
     public synchronized void reseal() throws IOException, TrustException {
-        var node = folder.resolve(NODE);
+        var node = directory.resolve(NODE);
         if (!Files.exists(node)) {
             return;
         }
@@ -110,16 +110,16 @@ public final class CertificateFiles {
 
     synchronized void write(NodeCertificate certificate) throws IOException {
         var key = sealed(certificate).map(Pem::sealedKey).orElseGet(() -> Pem.key(certificate.key()));
-        replace(folder.resolve(NODE), key + certificate.chainAsPem());
+        replace(directory.resolve(NODE), key + certificate.chainAsPem());
     }
 
     synchronized void writeRoots(String roots) throws IOException {
-        replace(folder.resolve(ROOT), roots);
+        replace(directory.resolve(ROOT), roots);
     }
 
     private void replace(Path file, String text) throws IOException {
         Files.createDirectories(
-                folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+                directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         var fresh = file.resolveSibling(file.getFileName() + ".new");
         Files.deleteIfExists(fresh);
         var options = Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
@@ -132,7 +132,7 @@ public final class CertificateFiles {
             channel.force(true);
         }
         Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        try (var channel = FileChannel.open(folder, StandardOpenOption.READ)) {
+        try (var channel = FileChannel.open(directory, StandardOpenOption.READ)) {
             channel.force(true);
         }
     }

@@ -51,7 +51,7 @@ public final class CertificateKeeper implements AutoCloseable {
     private final RandomGenerator random;
     private final Listener listener;
     private final ReentrantLock lock = new ReentrantLock();
-    private final Condition news = lock.newCondition();
+    private final Condition changed = lock.newCondition();
     private final Thread thread;
     private Optional<Wanted> wanted = Optional.empty();
     /** The root that the certificate must chain to, as PEM. */
@@ -61,7 +61,7 @@ public final class CertificateKeeper implements AutoCloseable {
 
     /** The role that the cluster wants the node to have. An {@code incarnation} of 0 matches any. */
     public record Wanted(Node.Role role, int incarnation) {
-        boolean isSaidBy(NodeCertificate certificate) {
+        boolean matches(NodeCertificate certificate) {
             return role == certificate.role()
                     && (incarnation == 0 || incarnation == certificate.subject().incarnation());
         }
@@ -101,7 +101,7 @@ public final class CertificateKeeper implements AutoCloseable {
         lock.lock();
         try {
             wanted = Optional.of(next);
-            news.signalAll();
+            changed.signalAll();
         } finally {
             lock.unlock();
         }
@@ -112,11 +112,11 @@ public final class CertificateKeeper implements AutoCloseable {
         lock.lock();
         try {
             issuer = Optional.of(root);
-            news.signalAll();
+            changed.signalAll();
         } finally {
             lock.unlock();
         }
-        tellCertified();
+        reportCertified();
     }
 
     /** Renews the certificate with a new key now, because the current key may have been exposed. */
@@ -124,13 +124,13 @@ public final class CertificateKeeper implements AutoCloseable {
         lock.lock();
         try {
             atOnce = true;
-            news.signalAll();
+            changed.signalAll();
         } finally {
             lock.unlock();
         }
     }
 
-    private void tellCertified() {
+    private void reportCertified() {
         Optional<String> root;
         lock.lock();
         try {
@@ -138,7 +138,7 @@ public final class CertificateKeeper implements AutoCloseable {
         } finally {
             lock.unlock();
         }
-        root.filter(pem -> credentials.certificate().leadsTo(pem)
+        root.filter(pem -> credentials.certificate().chainsTo(pem)
                         && credentials.roots().contains(pem))
                 .ifPresent(pem -> listener.certified(JoinToken.digestInHex(pem)));
     }
@@ -186,7 +186,7 @@ public final class CertificateKeeper implements AutoCloseable {
             while (!otherwise() && clock.instant().isBefore(at)) {
                 var left = Duration.between(clock.instant(), at);
                 // Wake up every minute to notice clock changes.
-                var _ = news.awaitNanos(Math.min(left.toNanos(), TimeUnit.MINUTES.toNanos(1)));
+                var _ = changed.awaitNanos(Math.min(left.toNanos(), TimeUnit.MINUTES.toNanos(1)));
             }
         } finally {
             lock.unlock();
@@ -206,21 +206,21 @@ public final class CertificateKeeper implements AutoCloseable {
     private boolean otherwise() {
         var own = credentials.certificate();
         return atOnce
-                || wanted.map(what -> !what.isSaidBy(own)).orElse(false)
-                || issuer.map(root -> !own.leadsTo(root)).orElse(false);
+                || wanted.map(what -> !what.matches(own)).orElse(false)
+                || issuer.map(root -> !own.chainsTo(root)).orElse(false);
     }
 
     /** Adds a random delay during a root rotation, so that nodes do not all renew at once. */
     private void spread() throws InterruptedException {
-        if (everybodyRenews()) {
+        if (isRootRotating()) {
             TimeUnit.NANOSECONDS.sleep(random.nextLong(TrustLimits.ROTATION_SPREAD.toNanos()));
         }
     }
 
-    private boolean everybodyRenews() {
+    private boolean isRootRotating() {
         lock.lock();
         try {
-            return issuer.map(root -> !credentials.certificate().leadsTo(root)).orElse(false);
+            return issuer.map(root -> !credentials.certificate().chainsTo(root)).orElse(false);
         } finally {
             lock.unlock();
         }
@@ -243,7 +243,7 @@ public final class CertificateKeeper implements AutoCloseable {
                 lock.unlock();
             }
             listener.renewed(fresh);
-            tellCertified();
+            reportCertified();
             return !isOtherwise();
         } catch (TrustException | IOException failure) {
             var own = credentials.certificate();

@@ -11,11 +11,11 @@ import java.util.Optional;
  * @param blur the measurement uncertainty
  */
 public record ClockSkew(Instant here, Instant there, Duration blur) {
-    /** Estimates the skew from one round trip. {@code asked} and {@code answered} are local times. */
-    public static ClockSkew between(Instant asked, Instant there, Instant answered) {
-        var trip = Duration.between(asked, answered);
+    /** Estimates the skew from one round trip. {@code requestedAt} and {@code respondedAt} are local times. */
+    public static ClockSkew between(Instant requestedAt, Instant there, Instant respondedAt) {
+        var trip = Duration.between(requestedAt, respondedAt);
         return new ClockSkew(
-                asked.plus(trip.dividedBy(2)), there, trip.dividedBy(2).abs());
+                requestedAt.plus(trip.dividedBy(2)), there, trip.dividedBy(2).abs());
     }
 
     private boolean exceeds(Duration limit) {
@@ -24,7 +24,7 @@ public record ClockSkew(Instant here, Instant there, Duration blur) {
 
     /** Returns a warning with both readings if the skew is significant. */
     public Optional<String> warning() {
-        return exceeds(TrustLimits.CLOCK_SKEW_TOLD) ? Optional.of(sentence()) : Optional.empty();
+        return exceeds(TrustLimits.CLOCK_SKEW_WARNING) ? Optional.of(sentence()) : Optional.empty();
     }
 
     /** Returns whether the skew could make certificates invalid on one of the hosts. */

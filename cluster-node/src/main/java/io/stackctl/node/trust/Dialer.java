@@ -48,9 +48,9 @@ public final class Dialer {
                 .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) TrustLimits.DIAL.toMillis())
                 .maxInboundMessageSize(Limits.MESSAGE_BYTES)
                 .maxInboundMetadataSize(MetadataLimit.BYTES)
-                .intercept(MetadataLimit.told())
+                .intercept(MetadataLimit.announcer())
                 .keepAliveTime(TrustLimits.KEEP_ALIVE.toSeconds(), TimeUnit.SECONDS)
-                .keepAliveTimeout(TrustLimits.KEEP_ALIVE_ANSWER.toSeconds(), TimeUnit.SECONDS)
+                .keepAliveTimeout(TrustLimits.KEEP_ALIVE_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
                 // Nodes connect directly, even if the host is configured with a proxy.
                 .proxyDetector(_ -> null)
                 .sslContext(context)

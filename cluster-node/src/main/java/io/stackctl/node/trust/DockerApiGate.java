@@ -72,7 +72,7 @@ public final class DockerApiGate {
             var keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
             keys.init(store, NO_PASSWORD);
             var tls = SSLContext.getInstance(PROTOCOLS[0]);
-            tls.init(keys.getKeyManagers(), new TrustManager[] {own.believed()}, null);
+            tls.init(keys.getKeyManagers(), new TrustManager[] {own.trustManager()}, null);
             return new JdkSslContext(
                     tls, false, null, IdentityCipherSuiteFilter.INSTANCE, null, ClientAuth.REQUIRE, PROTOCOLS, false);
         } catch (GeneralSecurityException | IOException e) {

@@ -40,12 +40,12 @@ public final class ExternalAuthority implements Issuer {
     private final SSLSocketFactory sockets;
 
     private ExternalAuthority(
-            List<Trust.External> urls, String root, String crossSigned, Optional<NodeCredentials> own, String believed)
+            List<Trust.External> urls, String root, String crossSigned, Optional<NodeCredentials> own, String trusted)
             throws TrustException {
         this.urls = urls;
         this.root = root;
         this.crossSigned = crossSigned;
-        this.sockets = sockets(own, ClusterRoots.paths(believed));
+        this.sockets = sockets(own, ClusterRoots.paths(trusted));
     }
 
     /**
@@ -116,7 +116,7 @@ public final class ExternalAuthority implements Issuer {
                 .put("OU", holder.unit())
                 .put("O", holder.cluster().value());
         body.put("profile", "");
-        var chain = asked(body) + crossSigned;
+        var chain = requestCertificate(body) + crossSigned;
         check(chain, request, holder);
         return chain;
     }
@@ -127,12 +127,12 @@ public final class ExternalAuthority implements Issuer {
         body.putArray("hosts");
         body.put("certificate_request", Pem.request(request));
         body.put("profile", PROFILE_OF_AUTHORITIES);
-        var made = Pem.certificates(asked(body)).getFirst();
-        if (!made.getPublicKey().equals(next.getPublicKey()) || made.getBasicConstraints() < 0) {
+        var issued = Pem.certificates(requestCertificate(body)).getFirst();
+        if (!issued.getPublicKey().equals(next.getPublicKey()) || issued.getBasicConstraints() < 0) {
             throw new TrustException("the external CA did not sign the new root as a CA certificate; its \""
                     + PROFILE_OF_AUTHORITIES + "\" profile must issue CA certificates");
         }
-        return Pem.certificates(List.of(made));
+        return Pem.certificates(List.of(issued));
     }
 
     private void check(String chain, byte[] request, CertificateHolder expected) throws TrustException {
@@ -153,11 +153,11 @@ public final class ExternalAuthority implements Issuer {
     }
 
     /** Tries each URL and returns the first certificate. If all fail, throws with every reason. */
-    private String asked(ObjectNode body) throws TrustException {
+    private String requestCertificate(ObjectNode body) throws TrustException {
         var reasons = new ArrayList<String>();
         for (var external : urls) {
             try {
-                return asked(external.url(), body);
+                return requestCertificate(external.url(), body);
             } catch (IOException | TrustException | JacksonException failure) {
                 reasons.add(external.url() + ": " + failure.getMessage());
             }
@@ -165,7 +165,7 @@ public final class ExternalAuthority implements Issuer {
         throw new TrustException("no external CA signed the request: " + String.join("; ", reasons));
     }
 
-    private String asked(String url, ObjectNode body) throws IOException, TrustException {
+    private String requestCertificate(String url, ObjectNode body) throws IOException, TrustException {
         var connection = (HttpsURLConnection) URI.create(url).toURL().openConnection();
         try {
             connection.setSSLSocketFactory(sockets);
@@ -179,7 +179,7 @@ public final class ExternalAuthority implements Issuer {
             }
             try (var in =
                     connection.getResponseCode() < 400 ? connection.getInputStream() : connection.getErrorStream()) {
-                var bytes = in == null ? new byte[0] : in.readNBytes(TrustLimits.EXTERNAL_ANSWER_BYTES);
+                var bytes = in == null ? new byte[0] : in.readNBytes(TrustLimits.EXTERNAL_RESPONSE_BYTES);
                 return certificate(JSON.readTree(bytes), connection.getResponseCode());
             }
         } finally {
@@ -187,12 +187,12 @@ public final class ExternalAuthority implements Issuer {
         }
     }
 
-    private static String certificate(JsonNode answer, int code) throws TrustException {
-        var certificate = answer.path("result").path("certificate").asString("");
-        if (answer.path("success").asBoolean(false) && !certificate.isEmpty()) {
+    private static String certificate(JsonNode response, int code) throws TrustException {
+        var certificate = response.path("result").path("certificate").asString("");
+        if (response.path("success").asBoolean(false) && !certificate.isEmpty()) {
             return Pem.certificates(Pem.certificates(certificate));
         }
-        var message = answer.path("errors").path(0).path("message").asString("");
+        var message = response.path("errors").path(0).path("message").asString("");
         throw new TrustException("HTTP status " + code + (message.isEmpty() ? "" : ": " + message));
     }
 }

@@ -73,18 +73,18 @@ public final class JoinClient {
      *
      * @throws TrustException if no manager responds or the request is rejected
      */
-    public Joined join(JoinParameters wish, List<PeerAddress> managers) throws TrustException {
+    public Joined join(JoinParameters parameters, List<PeerAddress> managers) throws TrustException {
         long end = System.nanoTime() + TrustLimits.JOIN_WAIT.toNanos();
         int resets = 0;
         while (true) {
-            switch (round(wish, managers)) {
-                case Answer.Done(var joined) -> {
+            switch (round(parameters, managers)) {
+                case JoinResponse.Done(var joined) -> {
                     return joined;
                 }
-                case Answer.Elsewhere(var leader) ->
+                case JoinResponse.Elsewhere(var leader) ->
                     throw new TrustException("too many redirects between managers, the last to " + leader);
-                case Answer.Unreachable(var why) -> throw why;
-                case Answer.Later(var why) -> {
+                case JoinResponse.Unreachable(var why) -> throw why;
+                case JoinResponse.Later(var why) -> {
                     resets += why.getCause() instanceof StatusRuntimeException failure && wasReset(failure) ? 1 : 0;
                     if (System.nanoTime() - end >= 0 || resets == TrustLimits.JOIN_RESETS) {
                         throw why;
@@ -108,27 +108,27 @@ public final class JoinClient {
      * Tries each manager and follows redirects to the leader. A temporary failure at one manager does not skip the
      * others.
      */
-    private Answer round(JoinParameters wish, List<PeerAddress> managers) throws TrustException {
+    private JoinResponse round(JoinParameters parameters, List<PeerAddress> managers) throws TrustException {
         var next = managers.getFirst();
         int others = 1;
         boolean sent = false;
-        Answer last = new Answer.Unreachable(new TrustException("no manager address was specified"));
-        Optional<Answer> later = Optional.empty();
+        JoinResponse last = new JoinResponse.Unreachable(new TrustException("no manager address was specified"));
+        Optional<JoinResponse> later = Optional.empty();
         for (int attempt = 0; attempt < TrustLimits.REDIRECTS + managers.size(); attempt++) {
-            last = attempt(wish, next);
+            last = attempt(parameters, next);
             switch (last) {
-                case Answer.Done _ -> {
+                case JoinResponse.Done _ -> {
                     return last;
                 }
-                case Answer.Elsewhere(var leader) -> {
+                case JoinResponse.Elsewhere(var leader) -> {
                     next = leader;
                     sent = true;
                     continue;
                 }
-                case Answer.Later _ -> later = Optional.of(last);
-                case Answer.Unreachable(var why) -> {
+                case JoinResponse.Later _ -> later = Optional.of(last);
+                case JoinResponse.Unreachable(var why) -> {
                     // An unreachable leader will soon be replaced.
-                    later = sent ? Optional.of(new Answer.Later(why)) : later;
+                    later = sent ? Optional.of(new JoinResponse.Later(why)) : later;
                 }
             }
             if (others >= managers.size()) {
@@ -139,43 +139,44 @@ public final class JoinClient {
         return later.orElse(last);
     }
 
-    private sealed interface Answer {
-        record Done(Joined joined) implements Answer {}
+    private sealed interface JoinResponse {
+        record Done(Joined joined) implements JoinResponse {}
 
-        record Elsewhere(PeerAddress leader) implements Answer {}
+        record Elsewhere(PeerAddress leader) implements JoinResponse {}
 
-        record Unreachable(TrustException why) implements Answer {}
+        record Unreachable(TrustException why) implements JoinResponse {}
 
         /** The manager is busy, or an election is in progress, as happens briefly after another manager joins. */
-        record Later(TrustException why) implements Answer {}
+        record Later(TrustException why) implements JoinResponse {}
     }
 
-    private Answer attempt(JoinParameters wish, PeerAddress manager) throws TrustException {
+    private JoinResponse attempt(JoinParameters parameters, PeerAddress manager) throws TrustException {
         Root root;
         try {
             root = root(manager);
         } catch (StatusRuntimeException failure) {
             var why = unreachable(manager, failure);
-            return wasReset(failure) ? new Answer.Later(why) : new Answer.Unreachable(why);
+            return wasReset(failure) ? new JoinResponse.Later(why) : new JoinResponse.Unreachable(why);
         }
-        wish.token().checkRoot(root.pem);
+        parameters.token().checkRoot(root.pem);
         if (root.skew.breaksTrust()) {
             throw new TrustException(root.skew.sentence()
                     + ": certificates would be invalid on one of the hosts; synchronize their clocks");
         }
         var request = SigningRequest.create();
         try {
-            var issued = issue(wish, manager, root, request);
+            var issued = issue(parameters, manager, root, request);
             var credentials = NodeCredentials.of(request.certified(issued.getCertificates()), issued.getRoot());
-            return new Answer.Done(new Joined(credentials, addresses(issued.getManagersList()), root.skew.warning()));
+            return new JoinResponse.Done(
+                    new Joined(credentials, addresses(issued.getManagersList()), root.skew.warning()));
         } catch (StatusRuntimeException failure) {
             var leader = leader(failure);
             if (leader.isPresent()) {
-                return new Answer.Elsewhere(leader.get());
+                return new JoinResponse.Elsewhere(leader.get());
             }
             return switch (failure.getStatus().getCode()) {
                 case UNAVAILABLE, ABORTED, DEADLINE_EXCEEDED ->
-                    new Answer.Later(new TrustException(sentence(failure.getStatus()), failure));
+                    new JoinResponse.Later(new TrustException(sentence(failure.getStatus()), failure));
                 default -> throw new TrustException(sentence(failure.getStatus()), failure);
             };
         }
@@ -192,27 +193,28 @@ public final class JoinClient {
     private record Root(String pem, ClockSkew skew) {}
 
     private Root root(PeerAddress manager) {
-        var asked = clock.instant();
+        var requestedAt = clock.instant();
         var reply = call(
                 manager,
                 NodeCredentials.anonymousClient(new TrustAnyCertificate()),
                 stub -> stub.getRootCertificate(GetRootCertificateRequest.getDefaultInstance()));
         var there = Instant.EPOCH.plusNanos(reply.getNow());
-        return new Root(reply.getRoot(), ClockSkew.between(asked, there, clock.instant()));
+        return new Root(reply.getRoot(), ClockSkew.between(requestedAt, there, clock.instant()));
     }
 
-    private IssuedCertificate issue(JoinParameters wish, PeerAddress manager, Root root, SigningRequest request)
+    private IssuedCertificate issue(JoinParameters parameters, PeerAddress manager, Root root, SigningRequest request)
             throws TrustException {
         var context = NodeCredentials.anonymousClient(ClusterRoots.paths(root.pem));
         var message = IssueCertificateRequest.newBuilder()
-                .setRequestId(wish.requestId)
-                .setToken(wish.token.text())
+                .setRequestId(parameters.requestId)
+                .setToken(parameters.token.text())
                 .setSigningRequest(ByteString.copyFrom(request.encoded()))
-                .setAvailability(wish.availability)
-                .setHostname(wish.hostname)
-                .setAddress(wish.address)
+                .setAvailability(parameters.availability)
+                .setHostname(parameters.hostname)
+                .setAddress(parameters.address)
                 .setHeapBytes(Runtime.getRuntime().maxMemory());
-        wish.ended
+        parameters
+                .ended
                 .map(ended -> Readmission.of(ended, request.encoded()))
                 .ifPresent(back -> message.setEnded(back.chain())
                         .setProof(ByteString.copyFrom(back.proof().toArray())));
@@ -222,10 +224,10 @@ public final class JoinClient {
     private <R> R call(
             PeerAddress manager,
             io.netty.handler.ssl.SslContext context,
-            Function<CertificateAuthorityGrpc.CertificateAuthorityBlockingStub, R> question) {
+            Function<CertificateAuthorityGrpc.CertificateAuthorityBlockingStub, R> request) {
         ManagedChannel channel = Dialer.open(manager, Subject.MANAGER, loops, context);
         try {
-            return question.apply(CertificateAuthorityGrpc.newBlockingStub((io.grpc.Channel) channel)
+            return request.apply(CertificateAuthorityGrpc.newBlockingStub((io.grpc.Channel) channel)
                     .withDeadlineAfter(TrustLimits.TRUST_CALL.toMillis(), TimeUnit.MILLISECONDS));
         } finally {
             channel.shutdownNow();

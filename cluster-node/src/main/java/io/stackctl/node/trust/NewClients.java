@@ -11,21 +11,21 @@ import java.util.concurrent.ConcurrentMap;
  * neither is in the state. Only recently issued certificates are tracked.
  */
 final class NewClients {
-    private final ConcurrentMap<ClientId, Instant> heard = new ConcurrentHashMap<>();
+    private final ConcurrentMap<ClientId, Instant> knownSince = new ConcurrentHashMap<>();
 
     /** Records that the certificate is in the state. */
-    void heard(ClientId client, Instant issued, Instant now) {
-        if (isNew(issued, now) && heard.putIfAbsent(client, issued) == null) {
-            heard.values().removeIf(other -> !isNew(other, now));
+    void recordKnown(ClientId client, Instant issued, Instant now) {
+        if (isNew(issued, now) && knownSince.putIfAbsent(client, issued) == null) {
+            knownSince.values().removeIf(other -> !isNew(other, now));
         }
     }
 
     /** For a certificate that is not in the state, returns whether another manager may have just issued it. */
-    boolean mayBeNews(ClientId client, Instant issued, Instant now) {
-        return isNew(issued, now) && !heard.containsKey(client);
+    boolean mayBeUnreplicated(ClientId client, Instant issued, Instant now) {
+        return isNew(issued, now) && !knownSince.containsKey(client);
     }
 
     private static boolean isNew(Instant issued, Instant now) {
-        return issued.plus(ClientLimits.NEWS).isAfter(now);
+        return issued.plus(ClientLimits.CERTIFICATE_REPLICATION).isAfter(now);
     }
 }

@@ -55,7 +55,7 @@ public record NodeCertificate(PrivateKey key, List<X509Certificate> chain, Subje
     }
 
     /** Returns whether the certificate chains to this root. */
-    boolean leadsTo(String root) {
+    boolean chainsTo(String root) {
         try {
             ClusterRoots.paths(root).checkClientTrusted(chain.toArray(X509Certificate[]::new), "UNKNOWN");
             return true;

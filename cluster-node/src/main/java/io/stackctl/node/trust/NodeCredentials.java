@@ -67,7 +67,7 @@ public final class NodeCredentials {
     }
 
     /** The trust manager, for connections from clients that are not nodes. */
-    ClusterRoots believed() {
+    ClusterRoots trustManager() {
         return roots;
     }
 
@@ -123,12 +123,12 @@ public final class NodeCredentials {
         }
     }
 
-    /** Returns a context for a client without a certificate. {@code believed} verifies the server. */
-    static SslContext anonymousClient(X509ExtendedTrustManager believed) {
+    /** Returns a context for a client without a certificate. {@code trustManager} verifies the server. */
+    static SslContext anonymousClient(X509ExtendedTrustManager trustManager) {
         try {
             return GrpcSslContexts.configure(SslContextBuilder.forClient(), SslProvider.JDK)
                     .protocols(PROTOCOLS)
-                    .trustManager(believed)
+                    .trustManager(trustManager)
                     .build();
         } catch (SSLException e) {
             throw new IllegalStateException("cannot set up TLS", e);

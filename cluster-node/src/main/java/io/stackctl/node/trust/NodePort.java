@@ -69,7 +69,7 @@ public final class NodePort implements AutoCloseable {
                     .maxConcurrentCallsPerConnection(TrustLimits.CALLS_PER_CONNECTION)
                     .handshakeTimeout(TrustLimits.HANDSHAKE.toMillis(), TimeUnit.MILLISECONDS)
                     .keepAliveTime(Limits.CLIENT_SILENCE.toSeconds(), TimeUnit.SECONDS)
-                    .keepAliveTimeout(Limits.CLIENT_ANSWER.toSeconds(), TimeUnit.SECONDS)
+                    .keepAliveTimeout(Limits.CLIENT_PING_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
                     .permitKeepAliveTime(TrustLimits.KEEP_ALIVE_LEAST.toSeconds(), TimeUnit.SECONDS)
                     .permitKeepAliveWithoutCalls(true)
                     .executor(calls)

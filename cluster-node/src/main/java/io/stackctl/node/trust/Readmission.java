@@ -42,7 +42,7 @@ public record Readmission(String chain, Bytes proof) {
         var certificates = Pem.certificates(chain);
         var own = certificates.getFirst();
         var subject = Subject.of(own);
-        if (!subject.cluster().equals(cluster) || !ledTo(trust.believed(), certificates)) {
+        if (!subject.cluster().equals(cluster) || !chainedTo(trust.believed(), certificates)) {
             throw new TrustException("the expired certificate was not issued by this swarm");
         }
         if (!isSigned(own.getPublicKey(), signingRequest)) {
@@ -52,7 +52,7 @@ public record Readmission(String chain, Bytes proof) {
     }
 
     /** Returns whether the certificate chained to one of the roots at the moment it expired. */
-    private static boolean ledTo(String roots, List<X509Certificate> chain) throws TrustException {
+    private static boolean chainedTo(String roots, List<X509Certificate> chain) throws TrustException {
         var own = chain.getFirst();
         var target = new X509CertSelector();
         target.setCertificate(own);

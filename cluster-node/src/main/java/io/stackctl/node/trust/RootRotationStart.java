@@ -43,11 +43,11 @@ public final class RootRotationStart {
      * Returns the trust settings with the rotation started. Requesting the current root cancels any rotation in
      * progress instead.
      */
-    public Trust begin(RotationTarget wish) throws TrustException {
-        if (wish.rootKey().isEmpty() && !wish.root().isEmpty()) {
-            return beginOutside(wish);
+    public Trust begin(RotationTarget target) throws TrustException {
+        if (target.rootKey().isEmpty() && !target.root().isEmpty()) {
+            return beginOutside(target);
         }
-        var next = wish.root().isEmpty() ? Authority.create(now) : Authority.of(wish.root(), wish.rootKey(), now);
+        var next = target.root().isEmpty() ? Authority.create(now) : Authority.of(target.root(), target.rootKey(), now);
         if (next.root().equals(trust.root()) && trust.rootKey().isPresent()) {
             return trust.with(Optional.empty());
         }
@@ -56,16 +56,16 @@ public final class RootRotationStart {
                 ? oldAuthority().get().crossSign(next.certificate(), now)
                 : oldOutside().crossSign(next.certificate(), next.request());
         return with(next.root(), Optional.of(next), crossSigned)
-                .withExternals(more(Authority.externals(wish.urls(), next.root())));
+                .withExternals(more(Authority.externals(target.urls(), next.root())));
     }
 
-    private Trust beginOutside(RotationTarget wish) throws TrustException {
-        var certificate = Roots.checked(wish.root(), now);
+    private Trust beginOutside(RotationTarget target) throws TrustException {
+        var certificate = Roots.checked(target.root(), now);
         var root = Pem.certificates(List.of(certificate));
-        if (wish.urls().isEmpty()) {
+        if (target.urls().isEmpty()) {
             throw new TrustException("a root certificate without its private key requires an external CA");
         }
-        var externals = more(Authority.externals(wish.urls(), root));
+        var externals = more(Authority.externals(target.urls(), root));
         if (root.equals(trust.root())) {
             return trust.with(Optional.empty()).withExternals(externals);
         }

@@ -11,7 +11,7 @@ import org.bouncycastle.pkcs.jcajce.JcaPKCS10CertificationRequestBuilder;
 
 /** A newly generated key and its certificate signing request. The key never leaves the node. */
 public final class SigningRequest {
-    private static final X500Principal NOBODY = new X500Principal("CN=node");
+    private static final X500Principal PLACEHOLDER_SUBJECT = new X500Principal("CN=node");
 
     private final KeyPair keys;
     private final byte[] encoded;
@@ -23,7 +23,7 @@ public final class SigningRequest {
 
     public static SigningRequest create() {
         var keys = Signing.newKey();
-        return new SigningRequest(keys, encoded(NOBODY, keys.getPublic(), keys.getPrivate()));
+        return new SigningRequest(keys, encoded(PLACEHOLDER_SUBJECT, keys.getPublic(), keys.getPrivate()));
     }
 
     static byte[] encoded(X500Principal name, PublicKey key, PrivateKey signs) {

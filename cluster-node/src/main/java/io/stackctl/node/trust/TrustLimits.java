@@ -31,7 +31,7 @@ public final class TrustLimits {
     public static final Duration KEEP_ALIVE = Duration.ofSeconds(10);
 
     /** How long to wait for the keepalive response before closing the connection. */
-    public static final Duration KEEP_ALIVE_ANSWER = Duration.ofSeconds(5);
+    public static final Duration KEEP_ALIVE_TIMEOUT = Duration.ofSeconds(5);
 
     /** The timeout for one join or certificate renewal call to a manager. */
     public static final Duration TRUST_CALL = Duration.ofSeconds(10);
@@ -55,7 +55,7 @@ public final class TrustLimits {
     public static final Duration RENEW_RETRY_LONGEST = Duration.ofHours(1);
 
     /** Clock skew above this causes a warning. */
-    public static final Duration CLOCK_SKEW_TOLD = Duration.ofSeconds(5);
+    public static final Duration CLOCK_SKEW_WARNING = Duration.ofSeconds(5);
 
     /** Clock skew above this prevents joining, because a certificate could be not yet valid or already expired. */
     public static final Duration CLOCK_SKEW_REFUSED = Duration.ofMinutes(30);
@@ -64,7 +64,7 @@ public final class TrustLimits {
     public static final Duration EXTERNAL_CALL = Duration.ofSeconds(5);
 
     /** The maximum size of an external CA's response, in bytes. */
-    public static final int EXTERNAL_ANSWER_BYTES = 1 << 20;
+    public static final int EXTERNAL_RESPONSE_BYTES = 1 << 20;
 
     /** The window over which nodes spread their renewals during a root rotation. */
     public static final Duration ROTATION_SPREAD = Duration.ofSeconds(3);

@@ -55,11 +55,11 @@ public final class ProjectSync {
             if (earlier.equals(List.of(wanted))) {
                 return;
             }
-            var begun = journal.begin(manifest, owner);
+            var pending = journal.begin(manifest, owner);
             var sync = new ProjectSync(volume, earlier, owner);
             sync.deleteObsolete(wanted);
             ArchiveCodec.unpack(archive, layers, sync::update);
-            journal.commit(begun);
+            journal.commit(pending);
         }
     }
 

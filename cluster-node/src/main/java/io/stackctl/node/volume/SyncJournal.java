@@ -96,14 +96,14 @@ record SyncJournal(PinnedFile directory) {
         return name;
     }
 
-    void commit(String begun) throws IOException {
+    void commit(String pending) throws IOException {
         FileSystemCalls.syncFileSystem(directory.path());
         for (var name : pending()) {
-            if (!name.equals(begun)) {
+            if (!name.equals(pending)) {
                 Files.deleteIfExists(directory.entry(name));
             }
         }
-        Files.move(directory.entry(begun), directory.entry(CURRENT), StandardCopyOption.ATOMIC_MOVE);
+        Files.move(directory.entry(pending), directory.entry(CURRENT), StandardCopyOption.ATOMIC_MOVE);
         force();
     }
 

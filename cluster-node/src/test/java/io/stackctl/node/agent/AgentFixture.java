@@ -11,8 +11,8 @@ public final class AgentFixture implements AutoCloseable {
     private final WorkerFixture bench;
     private final Agent agent;
 
-    public AgentFixture(Owner owner, Path folder, ManagerLink link, String address) throws IOException {
-        bench = new WorkerFixture(folder.resolve("secrets"), owner);
+    public AgentFixture(Owner owner, Path directory, ManagerLink link, String address) throws IOException {
+        bench = new WorkerFixture(directory.resolve("secrets"), owner);
         agent = new Agent(
                 new Agent.Settings(owner, 1, 1, address),
                 link,
@@ -20,7 +20,7 @@ public final class AgentFixture implements AutoCloseable {
                 bench.reporter,
                 bench.engine,
                 _ -> {},
-                new LocalState(folder.resolve("agent/picture")));
+                new LocalState(directory.resolve("agent/picture")));
         agent.start();
     }
 

@@ -2,7 +2,7 @@ package io.stackctl.node.agent;
 
 import static io.stackctl.fixtures.AssignmentBuilder.task;
 import static io.stackctl.node.agent.WorkerFixture.LIMIT;
-import static io.stackctl.node.agent.WorkerFixture.picture;
+import static io.stackctl.node.agent.WorkerFixture.nodeState;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class AgentTest {
     @TempDir
-    Path folder;
+    Path directory;
 
     private final FakeManager manager = new FakeManager();
     private final List<Long> served = new CopyOnWriteArrayList<>();
@@ -48,7 +48,7 @@ class AgentTest {
 
     @BeforeEach
     void open() {
-        bench = new WorkerFixture(folder.resolve("secrets"));
+        bench = new WorkerFixture(directory.resolve("secrets"));
         agent = newAgent();
     }
 
@@ -66,47 +66,48 @@ class AgentTest {
                 bench.reporter,
                 bench.engine,
                 this::serve,
-                new LocalState(folder.resolve("agent/picture")));
+                new LocalState(directory.resolve("agent/picture")));
     }
 
-    private void serve(NodePicture picture) throws IOException {
+    private void serve(NodePicture nodeState) throws IOException {
         if (!planeWorks) {
             refused.incrementAndGet();
             throw new IOException("port 80 is taken");
         }
-        served.add(picture.revision().value());
+        served.add(nodeState.revision().value());
     }
 
     @Test
     void aSessionBeginsWithWhoTheNodeIs() throws IOException {
         agent.start();
 
-        var hello = heard(AgentMessage::hasHello).getHello();
+        var hello = received(AgentMessage::hasHello).getHello();
         assertThat(hello.getNodeId()).isEqualTo("node-1");
         assertThat(hello.getDescription().getEngine().getVersion()).isEqualTo("28.0.0");
         assertThat(hello.getRevision()).isZero();
     }
 
     @Test
-    void aPictureIsWorkedOnServedAndReported() throws IOException {
+    void aNodeStateIsWorkedOnServedAndReported() throws IOException {
         agent.start();
-        heard(AgentMessage::hasHello);
+        received(AgentMessage::hasHello);
 
-        manager.tell(picture(7).with(task("t1")).build());
+        manager.send(nodeState(7).with(task("t1")).build());
 
-        heard(message -> reports(message, PhaseMessage.PHASE_RUNNING));
-        assertThat(heard(AgentMessage::hasApplied).getApplied().getRevision()).isEqualTo(7);
+        received(message -> reports(message, PhaseMessage.PHASE_RUNNING));
+        assertThat(received(AgentMessage::hasApplied).getApplied().getRevision())
+                .isEqualTo(7);
         assertThat(served).containsExactly(7L);
     }
 
     @Test
-    void whatChangedIsAddedToThePictureBefore() throws IOException {
+    void whatChangedIsAddedToTheNodeStateBefore() throws IOException {
         agent.start();
-        heard(AgentMessage::hasHello);
-        var first = picture(1).with(task("t1")).build();
-        manager.tell(first);
+        received(AgentMessage::hasHello);
+        var first = nodeState(1).with(task("t1")).build();
+        manager.send(first);
 
-        manager.tell(first, picture(2).with(task("t1")).with(task("t2")).build());
+        manager.send(first, nodeState(2).with(task("t1")).with(task("t2")).build());
 
         bench.await("t1", Phase.RUNNING);
         bench.await("t2", Phase.RUNNING);
@@ -115,19 +116,19 @@ class AgentTest {
     @Test
     void aContentThatComesInPiecesIsPutTogether() throws IOException {
         agent.start();
-        assertThat(heard(AgentMessage::hasHello).getHello().getTakesPieces()).isTrue();
-        var owner = Files.getAttribute(folder, "unix:uid").toString();
-        var group = Files.getAttribute(folder, "unix:gid").toString();
-        manager.tell(picture(1)
+        assertThat(received(AgentMessage::hasHello).getHello().getTakesPieces()).isTrue();
+        var owner = Files.getAttribute(directory, "unix:uid").toString();
+        var group = Files.getAttribute(directory, "unix:gid").toString();
+        manager.send(nodeState(1)
                 .with(task("t1")
                         .file(
                                 new ContentKey(Kind.CONFIG, "config-1"),
                                 new FileReference("site", Optional.empty(), "/site", owner, group, 0444)))
                 .build());
 
-        manager.tell(piece(0, "hello "));
+        manager.send(piece(0, "hello "));
         bench.awaitMessage("t1", "waiting for the content of config site");
-        manager.tell(piece(6, "world"));
+        manager.send(piece(6, "world"));
 
         bench.await("t1", Phase.RUNNING);
         assertThat(bench.engine.orderOf("t1").files().getFirst().source()).hasContent("hello world");
@@ -146,59 +147,59 @@ class AgentTest {
     @Test
     void aGapInTheSequenceEndsTheSessionAndANewOneBegins() throws IOException {
         agent.start();
-        heard(AgentMessage::hasHello);
-        var first = picture(1).build();
-        manager.tell(first);
+        received(AgentMessage::hasHello);
+        var first = nodeState(1).build();
+        manager.send(first);
         manager.skipSequence();
 
-        manager.tell(first, picture(3).with(task("t1")).build());
+        manager.send(first, nodeState(3).with(task("t1")).build());
 
         Await.until("a second session", LIMIT, () -> manager.sessions() == 2);
         assertThat(bench.engine.of("t1")).isEmpty();
     }
 
     @Test
-    void everyStatusIsToldAgainInANewSession() throws IOException {
+    void everyStatusIsReportedAgainInANewSession() throws IOException {
         agent.start();
-        heard(AgentMessage::hasHello);
-        manager.tell(picture(1).with(task("t1")).build());
-        heard(message -> reports(message, PhaseMessage.PHASE_RUNNING));
-        manager.heard.clear();
+        received(AgentMessage::hasHello);
+        manager.send(nodeState(1).with(task("t1")).build());
+        received(message -> reports(message, PhaseMessage.PHASE_RUNNING));
+        manager.received.clear();
 
         manager.endSession();
 
-        heard(message -> reports(message, PhaseMessage.PHASE_RUNNING));
+        received(message -> reports(message, PhaseMessage.PHASE_RUNNING));
     }
 
     @Test
     void reportsThatWereNotAcceptedAreSentAgainInTheNextSession() throws IOException {
         manager.accepting = false;
         agent.start();
-        heard(AgentMessage::hasHello);
-        manager.tell(picture(1).with(task("t1")).build());
+        received(AgentMessage::hasHello);
+        manager.send(nodeState(1).with(task("t1")).build());
         bench.await("t1", Phase.RUNNING);
-        heard(AgentMessage::hasReports);
-        manager.heard.clear();
+        received(AgentMessage::hasReports);
+        manager.received.clear();
 
         manager.accepting = true;
         manager.endSession();
 
-        heard(message -> reports(message, PhaseMessage.PHASE_RUNNING));
+        received(message -> reports(message, PhaseMessage.PHASE_RUNNING));
     }
 
     @Test
-    void aSilentAgentStillSaysThatItIsThere() throws IOException {
+    void aSilentAgentStillReportsThatItIsThere() throws IOException {
         agent.start();
 
-        heard(AgentMessage::hasHeartbeat);
+        received(AgentMessage::hasHeartbeat);
     }
 
     @Test
     void aManagerOfAnotherClusterIsNotFollowed() throws IOException {
         manager.belongTo("cluster-2");
         agent.start();
-        heard(AgentMessage::hasHello);
-        manager.tell(picture(1).with(task("t1")).build());
+        received(AgentMessage::hasHello);
+        manager.send(nodeState(1).with(task("t1")).build());
 
         Await.until("the agent reconnects", LIMIT, () -> manager.sessions() > 1);
         assertThat(bench.engine.of("t1")).isEmpty();
@@ -207,15 +208,15 @@ class AgentTest {
     @Test
     void namesAndPortsAreServedFromDiskBeforeAManagerIsReached() throws IOException {
         agent.start();
-        heard(AgentMessage::hasHello);
-        manager.tell(picture(9).with(task("t1")).build());
+        received(AgentMessage::hasHello);
+        manager.send(nodeState(9).with(task("t1")).build());
         bench.await("t1", Phase.RUNNING);
-        heard(AgentMessage::hasApplied);
+        received(AgentMessage::hasApplied);
         Await.until("the status is on disk", LIMIT, this::runningIsKept);
         agent.close();
         bench.restartWorker();
         manager.reachable = false;
-        manager.heard.clear();
+        manager.received.clear();
         served.clear();
 
         agent = newAgent();
@@ -225,7 +226,7 @@ class AgentTest {
         Await.until("the saved state is applied", LIMIT, () -> served.equals(List.of(9L)));
         assertThat(bench.engine.starts("t1")).isEqualTo(1);
         manager.reachable = true;
-        assertThat(heard(AgentMessage::hasHello).getHello().getRevision()).isEqualTo(9);
+        assertThat(received(AgentMessage::hasHello).getHello().getRevision()).isEqualTo(9);
     }
 
     /**
@@ -233,10 +234,10 @@ class AgentTest {
      * lack the latest revisions.
      */
     @Test
-    void aPictureOfAnEarlierTimeIsNotFollowedAlsoAfterARestart() throws IOException {
+    void aNodeStateOfAnEarlierTimeIsNotAppliedAlsoAfterARestart() throws IOException {
         agent.start();
-        heard(AgentMessage::hasHello);
-        manager.tell(picture(9).with(task("t1")).build(), 9);
+        received(AgentMessage::hasHello);
+        manager.send(nodeState(9).with(task("t1")).build(), 9);
         bench.await("t1", Phase.RUNNING);
         Await.until("the status is on disk", LIMIT, this::runningIsKept);
         agent.close();
@@ -246,14 +247,14 @@ class AgentTest {
         agent.start();
         Await.until("a session", LIMIT, () -> manager.sessions() > before);
 
-        manager.tell(picture(5).build(), 5);
+        manager.send(nodeState(5).build(), 5);
 
         Await.until("the agent tries another manager", LIMIT, () -> manager.sessions() > before + 1);
         assertThat(manager.outdated.get()).isPositive();
         bench.await("t1", Phase.RUNNING);
         assertThat(served).doesNotContain(5L);
 
-        manager.tell(picture(8).with(task("t1")).with(task("t2")).build(), 10_000_008);
+        manager.send(nodeState(8).with(task("t1")).with(task("t2")).build(), 10_000_008);
         bench.await("t2", Phase.RUNNING);
     }
 
@@ -265,19 +266,19 @@ class AgentTest {
         var old = task("t1").on("front", "10.0.0.5");
         var next = task("t2").on("front", "10.0.0.6");
         agent.start();
-        heard(AgentMessage::hasHello);
-        manager.tell(served(1, old).with(old).build());
+        received(AgentMessage::hasHello);
+        manager.send(served(1, old).with(old).build());
         bench.await("t1", Phase.RUNNING);
         Await.until("the status is on disk", LIMIT, this::runningIsKept);
         agent.close();
         bench.restartWorker();
-        manager.heard.clear();
+        manager.received.clear();
         agent = newAgent();
         agent.start();
-        heard(AgentMessage::hasApplied);
+        received(AgentMessage::hasApplied);
 
         planeWorks = false;
-        manager.tell(
+        manager.send(
                 served(2, next).with(old.desired(Desired.SHUTDOWN)).with(next).build());
         Await.until("the agent keeps retrying the load balancer update", LIMIT, () -> refused.get() > 2);
         assertThat(bench.engine.of("t1")).map(ContainerState::condition).contains(Condition.RUNNING);
@@ -288,12 +289,12 @@ class AgentTest {
     }
 
     private static NodeStateBuilder served(long revision, AssignmentBuilder task) {
-        return picture(revision).network("front", "10.0.0.0/24").serving(80, task);
+        return nodeState(revision).network("front", "10.0.0.0/24").serving(80, task);
     }
 
     private boolean runningIsKept() {
         try {
-            return new LocalState(folder.resolve("agent/picture"))
+            return new LocalState(directory.resolve("agent/picture"))
                     .read(WorkerFixture.NODE)
                     .flatMap(kept -> Optional.ofNullable(kept.statuses().get(WorkerFixture.key("t1"))))
                     .filter(status -> status.phase() == Phase.RUNNING)
@@ -307,27 +308,28 @@ class AgentTest {
     void aRevisionCountsAsAppliedOnlyWhenNamesAndPortsFollowIt() throws IOException {
         planeWorks = false;
         agent.start();
-        heard(AgentMessage::hasHello);
-        manager.tell(picture(3).with(task("t1")).build());
-        heard(message -> reports(message, PhaseMessage.PHASE_RUNNING));
-        assertThat(manager.heard).noneMatch(AgentMessage::hasApplied);
+        received(AgentMessage::hasHello);
+        manager.send(nodeState(3).with(task("t1")).build());
+        received(message -> reports(message, PhaseMessage.PHASE_RUNNING));
+        assertThat(manager.received).noneMatch(AgentMessage::hasApplied);
 
         planeWorks = true;
 
-        assertThat(heard(AgentMessage::hasApplied).getApplied().getRevision()).isEqualTo(3);
+        assertThat(received(AgentMessage::hasApplied).getApplied().getRevision())
+                .isEqualTo(3);
     }
 
     @Test
-    void anEngineThatGoesAwayIsTold() throws IOException {
+    void anEngineThatDisappearsIsReported() throws IOException {
         agent.start();
-        heard(AgentMessage::hasHello);
-        manager.tell(picture(1).with(task("t1")).build());
+        received(AgentMessage::hasHello);
+        manager.send(nodeState(1).with(task("t1")).build());
         bench.await("t1", Phase.RUNNING);
 
         bench.engine.goDown("killed");
 
         // A description with the host's networks may arrive first.
-        var described = heard(message -> message.hasDescribed()
+        var described = received(message -> message.hasDescribed()
                         && !message.getDescribed().getDescription().hasEngine())
                 .getDescribed()
                 .getDescription();
@@ -335,28 +337,28 @@ class AgentTest {
     }
 
     @Test
-    void aCleanStopSaysGoodbyeAndLeavesContainersAlone() throws IOException {
+    void aCleanStopIsAnnouncedAndLeavesContainersAlone() throws IOException {
         agent.start();
-        heard(AgentMessage::hasHello);
-        manager.tell(picture(1).with(task("t1")).build());
+        received(AgentMessage::hasHello);
+        manager.send(nodeState(1).with(task("t1")).build());
         bench.await("t1", Phase.RUNNING);
 
         agent.close();
 
-        heard(AgentMessage::hasGoodbye);
+        received(AgentMessage::hasGoodbye);
         assertThat(bench.engine.of("t1")).isPresent();
     }
 
     @Test
     void theLinesOfATaskArePublished() throws IOException {
         agent.start();
-        heard(AgentMessage::hasHello);
-        manager.tell(picture(1).with(task("t1")).build());
+        received(AgentMessage::hasHello);
+        manager.send(nodeState(1).with(task("t1")).build());
         bench.await("t1", Phase.RUNNING);
         bench.engine.write("t1", "one", false);
         bench.engine.write("t1", "two", true);
 
-        manager.askForLogs("t1");
+        manager.requestLogs("t1");
 
         Await.until(
                 "the end of the log stream",
@@ -373,10 +375,10 @@ class AgentTest {
     @Test
     void linesThatCannotBeHadAreExplainedAtTheEnd() throws IOException {
         agent.start();
-        heard(AgentMessage::hasHello);
-        manager.tell(picture(1).build());
+        received(AgentMessage::hasHello);
+        manager.send(nodeState(1).build());
 
-        manager.askForLogs("t9");
+        manager.requestLogs("t9");
 
         Await.until("the end of the log stream", LIMIT, () -> !manager.chunks.isEmpty());
         assertThat(manager.chunks.getLast().getError()).isEqualTo("task t9 is not on node node-1");
@@ -385,11 +387,11 @@ class AgentTest {
     @Test
     void whatIsKeptOnDiskIsForTheDaemonAlone() throws IOException {
         agent.start();
-        heard(AgentMessage::hasHello);
-        manager.tell(picture(1).with(task("t1")).build());
-        heard(AgentMessage::hasApplied);
+        received(AgentMessage::hasHello);
+        manager.send(nodeState(1).with(task("t1")).build());
+        received(AgentMessage::hasApplied);
 
-        assertThat(Files.getAttribute(folder.resolve("agent/picture"), "unix:mode"))
+        assertThat(Files.getAttribute(directory.resolve("agent/picture"), "unix:mode"))
                 .isEqualTo(0100600);
     }
 
@@ -398,11 +400,11 @@ class AgentTest {
                 .anyMatch(report -> report.getStatus().getPhase() == phase);
     }
 
-    private AgentMessage heard(Predicate<AgentMessage> wanted) {
+    private AgentMessage received(Predicate<AgentMessage> wanted) {
         return Await.value(
                 "the manager receives the message",
                 LIMIT,
                 () -> Optional.<AgentMessage>empty()
-                        .or(() -> manager.heard.stream().filter(wanted).findFirst()));
+                        .or(() -> manager.received.stream().filter(wanted).findFirst()));
     }
 }

@@ -11,7 +11,7 @@ import io.stackctl.wire.ConditionReport;
 import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.proto.AgentMessage;
 import io.stackctl.wire.proto.ManagerMessage;
-import io.stackctl.wire.proto.Standing;
+import io.stackctl.wire.proto.MembershipUpdate;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -55,13 +55,13 @@ class ConditionReportTest {
 
     @Test
     void aProblemIsReportedToEachLeaderUntilItEnds() {
-        tellFormat(NodeCondition.FORMAT);
+        sendFormat(NodeCondition.FORMAT);
         awaitProblems(Map.of(Kind.DNS, "no server responds"));
 
         manager.endSession();
         awaitSession(2);
-        manager.heard.clear();
-        tellFormat(NodeCondition.FORMAT);
+        manager.received.clear();
+        sendFormat(NodeCondition.FORMAT);
         awaitProblems(Map.of(Kind.DNS, "no server responds"));
 
         dns = Optional.empty();
@@ -70,14 +70,14 @@ class ConditionReportTest {
 
     @Test
     void anOlderClusterGetsConditionsOnlyAfterItsUpgrade() {
-        tellFormat(NodeCondition.FORMAT - 1);
+        sendFormat(NodeCondition.FORMAT - 1);
         Await.until("the agent has found the problem", LIMIT, () -> {
             bench.clock.pass(Duration.ofSeconds(1));
-            return agent.conditions().has(Kind.DNS) && manager.heard.stream().anyMatch(AgentMessage::hasDescribed);
+            return agent.conditions().has(Kind.DNS) && manager.received.stream().anyMatch(AgentMessage::hasDescribed);
         });
         assertThat(latest()).isEmpty();
 
-        tellFormat(NodeCondition.FORMAT);
+        sendFormat(NodeCondition.FORMAT);
         awaitProblems(Map.of(Kind.DNS, "no server responds"));
     }
 
@@ -85,12 +85,12 @@ class ConditionReportTest {
         Await.until(
                 "the session is open",
                 LIMIT,
-                () -> manager.heard.stream().filter(AgentMessage::hasHello).count() == number);
+                () -> manager.received.stream().filter(AgentMessage::hasHello).count() == number);
     }
 
-    private void tellFormat(int format) {
-        var standing = Standing.newBuilder().setFormats(format).setHeartbeatMillis(20);
-        manager.tell(ManagerMessage.newBuilder().setStanding(standing).build());
+    private void sendFormat(int format) {
+        var membership = MembershipUpdate.newBuilder().setFormats(format).setHeartbeatMillis(20);
+        manager.send(ManagerMessage.newBuilder().setMembership(membership).build());
     }
 
     private void awaitProblems(Map<Kind, String> expected) {
@@ -105,7 +105,7 @@ class ConditionReportTest {
     }
 
     private Optional<ConditionReport> latest() {
-        var message = manager.heard.stream()
+        var message = manager.received.stream()
                 .map(AgentMessage::getDescribed)
                 .filter(described -> described.hasConditions())
                 .reduce((_, later) -> later);

@@ -1,7 +1,7 @@
 package io.stackctl.node.agent;
 
 import static io.stackctl.node.agent.WorkerFixture.LIMIT;
-import static io.stackctl.node.agent.WorkerFixture.picture;
+import static io.stackctl.node.agent.WorkerFixture.nodeState;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.Revision;
@@ -23,10 +23,10 @@ class DesiredStateApplierTest {
     private final WorkerFixture bench;
     private final DesiredStateApplier follower;
 
-    DesiredStateApplierTest(@TempDir Path folder) {
-        file = folder.resolve("assignment");
-        journal = folder.resolve("assignment.changes");
-        bench = new WorkerFixture(folder.resolve("secrets"));
+    DesiredStateApplierTest(@TempDir Path directory) {
+        file = directory.resolve("assignment");
+        journal = directory.resolve("assignment.changes");
+        bench = new WorkerFixture(directory.resolve("secrets"));
         follower = new DesiredStateApplier(bench.worker, bench.reporter, _ -> {}, new LocalState(file), confirmed::add);
         follower.start();
     }
@@ -39,7 +39,7 @@ class DesiredStateApplierTest {
 
     private void follow(long... revisions) {
         for (long revision : revisions) {
-            follower.follow(picture(revision).build());
+            follower.apply(nodeState(revision).build());
             Await.until("the revision is confirmed", LIMIT, () -> confirmed.contains(new Revision(revision)));
         }
     }
@@ -48,7 +48,7 @@ class DesiredStateApplierTest {
         return new LocalState(file)
                 .read(WorkerFixture.NODE)
                 .orElseThrow()
-                .picture()
+                .nodeState()
                 .revision()
                 .value();
     }

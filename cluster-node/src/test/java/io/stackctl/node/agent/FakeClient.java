@@ -11,37 +11,37 @@ import java.util.concurrent.LinkedBlockingQueue;
 
 /** The client side of an exec command, driven by the test. */
 final class FakeClient implements CommandStream {
-    final List<ExecOutput> heard = new CopyOnWriteArrayList<>();
-    private final BlockingQueue<Optional<ExecInput>> said = new LinkedBlockingQueue<>();
+    final List<ExecOutput> received = new CopyOnWriteArrayList<>();
+    private final BlockingQueue<Optional<ExecInput>> output = new LinkedBlockingQueue<>();
     volatile boolean gone;
 
-    void say(ExecInput.Builder input) {
-        said.add(Optional.of(input.build()));
+    void send(ExecInput.Builder input) {
+        output.add(Optional.of(input.build()));
     }
 
     void go() {
         gone = true;
-        said.add(Optional.empty());
+        output.add(Optional.empty());
     }
 
     @Override
     public boolean send(ExecOutput output) {
-        heard.add(output);
+        received.add(output);
         return !gone;
     }
 
     @Override
     public Optional<ExecInput> receive() throws InterruptedException {
-        return said.take();
+        return output.take();
     }
 
     @Override
     public void finish() {
-        said.add(Optional.empty());
+        output.add(Optional.empty());
     }
 
     @Override
     public void close() {
-        said.add(Optional.empty());
+        output.add(Optional.empty());
     }
 }

@@ -26,7 +26,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /** The manager side of an agent's sessions, driven by the test. */
 final class FakeManager implements ManagerLink {
-    final List<AgentMessage> heard = new CopyOnWriteArrayList<>();
+    final List<AgentMessage> received = new CopyOnWriteArrayList<>();
     final List<LogChunk> chunks = new CopyOnWriteArrayList<>();
     volatile boolean accepting = true;
     /** Whether a quorum confirms this manager's leadership. */
@@ -51,37 +51,37 @@ final class FakeManager implements ManagerLink {
         cluster = other;
     }
 
-    void tell(NodePicture picture) {
-        tell(DesiredNodeStateCodec.toMessage(picture));
+    void send(NodePicture nodeState) {
+        send(DesiredNodeStateCodec.toMessage(nodeState));
     }
 
     /** {@code precedence} is that of the cluster state that the desired state comes from. */
-    void tell(NodePicture picture, long precedence) {
-        tell(DesiredNodeStateCodec.toMessage(picture).setPrecedence(precedence));
+    void send(NodePicture nodeState, long precedence) {
+        send(DesiredNodeStateCodec.toMessage(nodeState).setPrecedence(precedence));
     }
 
-    void tell(NodePicture before, NodePicture after) {
-        tell(DesiredNodeStateCodec.toMessage(PictureDelta.between(before, after))
+    void send(NodePicture before, NodePicture after) {
+        send(DesiredNodeStateCodec.toMessage(PictureDelta.between(before, after))
                 .setRevision(after.revision().value()));
     }
 
-    void tell(ContentPiece piece) {
-        tell(ManagerMessage.newBuilder().setPiece(piece).build());
+    void send(ContentPiece piece) {
+        send(ManagerMessage.newBuilder().setPiece(piece).build());
     }
 
     void skipSequence() {
         sequence++;
     }
 
-    private void tell(Assignments.Builder assignments) {
+    private void send(Assignments.Builder assignments) {
         sequence++;
-        tell(ManagerMessage.newBuilder()
+        send(ManagerMessage.newBuilder()
                 .setAssignments(assignments.setSequence(sequence))
                 .build());
     }
 
-    void askForLogs(String task) {
-        tell(ManagerMessage.newBuilder()
+    void requestLogs(String task) {
+        send(ManagerMessage.newBuilder()
                 .setLogs(LogRequest.newBuilder()
                         .setId("request-1")
                         .addTaskIds(task)
@@ -89,7 +89,7 @@ final class FakeManager implements ManagerLink {
                 .build());
     }
 
-    void tell(ManagerMessage message) {
+    void send(ManagerMessage message) {
         toAgent.add(Optional.of(message));
     }
 
@@ -112,7 +112,7 @@ final class FakeManager implements ManagerLink {
         return new Session() {
             @Override
             public void send(AgentMessage message) {
-                heard.add(message);
+                received.add(message);
                 if (message.hasHeartbeat() && message.getHeartbeat().getNumber() > 0 && confirms) {
                     queue.add(Optional.of(ManagerMessage.newBuilder()
                             .setHeartbeat(message.getHeartbeat())

@@ -1,7 +1,7 @@
 package io.stackctl.node.agent;
 
 import static io.stackctl.fixtures.AssignmentBuilder.task;
-import static io.stackctl.node.agent.WorkerFixture.picture;
+import static io.stackctl.node.agent.WorkerFixture.nodeState;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.Phase;
@@ -73,14 +73,14 @@ class ImageAccessTest {
     private void restartWithoutRecords() {
         node.restartWorker();
         node.worker.close();
-        var tools = node.tools();
-        users = tools.images().users();
-        node.worker = new Worker(tools);
+        var context = node.context();
+        users = context.images().users();
+        node.worker = new Worker(context);
         node.worker.start();
     }
 
     private void run(AssignmentBuilder task, Phase until) {
-        node.follow(picture(1).with(task.image(IMAGE)));
+        node.follow(nodeState(1).with(task.image(IMAGE)));
         node.await("t1", until);
     }
 

@@ -2,7 +2,7 @@ package io.stackctl.node.agent;
 
 import static io.stackctl.fixtures.AssignmentBuilder.task;
 import static io.stackctl.node.agent.WorkerFixture.LIMIT;
-import static io.stackctl.node.agent.WorkerFixture.picture;
+import static io.stackctl.node.agent.WorkerFixture.nodeState;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.Phase;
@@ -28,7 +28,7 @@ class LeaseTest {
     private static final Duration LEASE = Duration.ofSeconds(20);
 
     @TempDir
-    Path folder;
+    Path directory;
 
     private final FakeManager manager = new FakeManager();
     private WorkerFixture bench;
@@ -36,7 +36,7 @@ class LeaseTest {
 
     @BeforeEach
     void open() throws IOException {
-        bench = new WorkerFixture(folder.resolve("secrets"));
+        bench = new WorkerFixture(directory.resolve("secrets"));
         agent = new Agent(
                 new Agent.Settings(WorkerFixture.OWNER, 1, 1, ""),
                 manager,
@@ -44,7 +44,7 @@ class LeaseTest {
                 bench.reporter,
                 bench.engine,
                 _ -> {},
-                new LocalState(folder.resolve("agent/picture")));
+                new LocalState(directory.resolve("agent/picture")));
     }
 
     @AfterEach
@@ -56,13 +56,13 @@ class LeaseTest {
     private void runs() throws IOException {
         agent.start();
         Await.until("a session", LIMIT, () -> manager.sessions() > 0);
-        manager.tell(both().build());
+        manager.send(both().build());
         bench.await("leased", Phase.RUNNING);
         bench.await("plain", Phase.RUNNING);
     }
 
     private static NodeStateBuilder both() {
-        return picture(1).with(task("leased").lease(LEASE)).with(task("plain"));
+        return nodeState(1).with(task("leased").lease(LEASE)).with(task("plain"));
     }
 
     private boolean running(String task) {
@@ -74,11 +74,14 @@ class LeaseTest {
 
     /** Waits for a heartbeat that was sent after this call, so that the renewal does not come from an earlier one. */
     private void awaitHeartbeat() {
-        manager.heard.clear();
+        manager.received.clear();
         Await.until(
                 "a heartbeat",
                 LIMIT,
-                () -> manager.heard.stream().filter(AgentMessage::hasHeartbeat).count() > 1);
+                () -> manager.received.stream()
+                                .filter(AgentMessage::hasHeartbeat)
+                                .count()
+                        > 1);
     }
 
     private void loseManagers() {
@@ -117,7 +120,7 @@ class LeaseTest {
 
     /** The test clock jumps, but the lease keeper sleeps in real time and must be woken. */
     private void wake() {
-        manager.tell(both().build(), both().build());
+        manager.send(both().build(), both().build());
     }
 
     @Test
@@ -125,7 +128,7 @@ class LeaseTest {
         manager.confirms = false;
         agent.start();
         Await.until("a session", LIMIT, () -> manager.sessions() > 0);
-        manager.tell(both().build());
+        manager.send(both().build());
 
         bench.await("plain", Phase.RUNNING);
         bench.awaitMessage("leased", "waiting for a manager to confirm this node's lease");
@@ -136,11 +139,11 @@ class LeaseTest {
     }
 
     @Test
-    void aRenewalStartsNoTaskBeforeTheNewSessionHasSaidThatItIsStillWanted() throws IOException {
+    void aRenewalStartsNoTaskBeforeTheNewSessionHasReportedThatItIsStillWanted() throws IOException {
         manager.confirms = false;
         agent.start();
         Await.until("a session", LIMIT, () -> manager.sessions() > 0);
-        manager.tell(both().build());
+        manager.send(both().build());
         bench.awaitMessage("leased", "waiting for a manager to confirm this node's lease");
 
         // The managers may have replaced the task between the sessions.
@@ -151,7 +154,7 @@ class LeaseTest {
         awaitHeartbeat();
         assertThat(bench.engine.starts("leased")).isZero();
 
-        manager.tell(both().build());
+        manager.send(both().build());
         bench.await("leased", Phase.RUNNING);
     }
 
@@ -204,13 +207,13 @@ class LeaseTest {
     private LockedLeases lock() throws IOException {
         agent.close();
         bench.worker.close();
-        var leases = bench.tools().leases();
+        var leases = bench.context().leases();
         return LockedLeases.keep(WorkerFixture.OWNER, bench.engine, disk(), leases, () -> Instant.EPOCH)
                 .orElseThrow();
     }
 
     private LocalState disk() {
-        return new LocalState(folder.resolve("agent/picture"));
+        return new LocalState(directory.resolve("agent/picture"));
     }
 
     private void awaitKept() {
@@ -229,7 +232,7 @@ class LeaseTest {
     }
 
     @Test
-    void aLockedManagerStopsTheTaskWhenItsLeaseIsOverAndSaysSoOnceItIsUnlocked() throws IOException {
+    void aLockedManagerStopsTheTaskWhenItsLeaseIsOverAndReportsItOnceItIsUnlocked() throws IOException {
         runs();
         awaitKept();
         agent.close(); // Close first, or a final heartbeat would renew the lease at the later time.
@@ -242,7 +245,7 @@ class LeaseTest {
 
         var kept = kept().orElseThrow();
         bench.restartWorker();
-        bench.worker.resume(kept.picture(), kept.statuses());
+        bench.worker.resume(kept.nodeState(), kept.statuses());
         bench.await("leased", Phase.ORPHANED);
     }
 

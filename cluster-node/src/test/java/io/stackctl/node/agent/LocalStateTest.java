@@ -34,39 +34,42 @@ class LocalStateTest {
     private final Path journal;
     private final LocalState disk;
 
-    LocalStateTest(@TempDir Path folder) {
-        file = folder.resolve("agent/assignment");
-        journal = folder.resolve("agent/assignment.changes");
+    LocalStateTest(@TempDir Path directory) {
+        file = directory.resolve("agent/assignment");
+        journal = directory.resolve("agent/assignment.changes");
         disk = new LocalState(file);
     }
 
     /** Returns the node's initial state, followed by its state after each task replacement. */
     private static List<LocalState.SavedState> history(LargeCluster cluster, int changes) {
-        var pictures = Pictures.of(cluster.state());
-        var all = new ArrayList<>(List.of(kept(pictures.picture(NODE))));
+        var nodeStates = Pictures.of(cluster.state());
+        var all = new ArrayList<>(List.of(kept(nodeStates.picture(NODE))));
         for (int number = 0; number < changes; number++) {
             int service = number % cluster.services();
             int attempt = number / cluster.services();
             List<Change> change = List.of(
                     new Change.PutTask(cluster.task(service, 0, attempt + 1, IN)),
                     new Change.RemoveTask(cluster.task(service, 0, attempt, IN).key()));
-            var state = pictures.state();
-            pictures =
-                    pictures.next(state.with(change).restoredAs(state.revision().next(), Instant.EPOCH), change);
-            all.add(kept(pictures.picture(NODE)));
+            var state = nodeStates.state();
+            nodeStates = nodeStates.next(
+                    state.with(change).restoredAs(state.revision().next(), Instant.EPOCH), change);
+            all.add(kept(nodeStates.picture(NODE)));
         }
         return all;
     }
 
-    private static LocalState.SavedState kept(NodePicture picture) {
+    private static LocalState.SavedState kept(NodePicture nodeState) {
         var statuses = new TreeMap<TaskKey, Status>();
-        picture.tasks().keySet().forEach(key -> statuses.put(key, Status.of(Phase.RUNNING, Instant.EPOCH, "started")));
-        return new LocalState.SavedState(picture, statuses);
+        nodeState
+                .tasks()
+                .keySet()
+                .forEach(key -> statuses.put(key, Status.of(Phase.RUNNING, Instant.EPOCH, "started")));
+        return new LocalState.SavedState(nodeState, statuses);
     }
 
     private void write(List<LocalState.SavedState> states) throws IOException {
         for (var state : states) {
-            disk.write(state.picture(), state.statuses());
+            disk.write(state.nodeState(), state.statuses());
         }
     }
 
@@ -124,7 +127,8 @@ class LocalStateTest {
         write(states.subList(0, 3));
         var left = Files.readAllBytes(journal);
 
-        new LocalState(file).write(states.getLast().picture(), states.getLast().statuses());
+        new LocalState(file)
+                .write(states.getLast().nodeState(), states.getLast().statuses());
         Files.write(journal, left);
 
         assertThat(afterRestart()).isEqualTo(states.getLast());
@@ -188,15 +192,15 @@ class LocalStateTest {
     }
 
     @Test
-    void thePoorerPictureOfAnOlderManagerIsKeptAsItIs() throws IOException {
+    void thePoorerNodeStateOfAnOlderManagerIsKeptAsItIs() throws IOException {
         var rich = history(SMALL, 0).getFirst();
-        var picture = rich.picture();
+        var nodeState = rich.nodeState();
         var poor = kept(new NodePicture(
-                picture.revision().next(), NODE, picture.tasks(), new TreeMap<>(), new TreeMap<>(), List.of()));
+                nodeState.revision().next(), NODE, nodeState.tasks(), new TreeMap<>(), new TreeMap<>(), List.of()));
 
         write(List.of(rich, poor));
 
-        assertThat(picture.transit()).isPresent();
+        assertThat(nodeState.transit()).isPresent();
         assertThat(afterRestart()).isEqualTo(poor);
     }
 

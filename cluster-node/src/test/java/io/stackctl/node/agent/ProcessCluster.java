@@ -46,7 +46,7 @@ public final class ProcessCluster implements AutoCloseable {
     private final WorkerFixture bench;
     private final ManagedChannel link = channel();
     private final Server server;
-    private final Path folder;
+    private final Path directory;
     private Agent agent;
     /**
      * Gives each agent its own state file. The worker keeps running, so a later agent must not load what an earlier one
@@ -57,12 +57,12 @@ public final class ProcessCluster implements AutoCloseable {
     /** The highest log format that the agent reports. */
     private int formats = 1;
 
-    public ProcessCluster(Path folder) throws Exception {
-        this(folder, (_, _) -> Optional.empty());
+    public ProcessCluster(Path directory) throws Exception {
+        this(directory, (_, _) -> Optional.empty());
     }
 
     /** The manager resolves image digests with {@code registry}. */
-    public ProcessCluster(Path folder, ImageDigests.Registry registry) throws Exception {
+    public ProcessCluster(Path directory, ImageDigests.Registry registry) throws Exception {
         manager = new ControlPlane(
                 store, Peers.none(WorkerFixture.NODE), new ImageDigests(registry), Optional::empty, fatal::complete);
         var builder = InProcessServerBuilder.forName(name).intercept(Caller.local());
@@ -85,8 +85,8 @@ public final class ProcessCluster implements AutoCloseable {
                         Authority.create(Instant.now()).trust(Trust.CERTIFICATE_LIFE),
                         Optional.empty()),
                 LIMIT);
-        bench = new WorkerFixture(folder.resolve("secrets"));
-        this.folder = folder;
+        bench = new WorkerFixture(directory.resolve("secrets"));
+        this.directory = directory;
         agent = startAgent();
         awaitNode(Node.State.READY);
     }
@@ -124,7 +124,7 @@ public final class ProcessCluster implements AutoCloseable {
                 bench.reporter,
                 bench.engine,
                 _ -> {},
-                new LocalState(folder.resolve("agent/picture-" + ++agents)));
+                new LocalState(directory.resolve("agent/picture-" + ++agents)));
         started.start();
         return started;
     }

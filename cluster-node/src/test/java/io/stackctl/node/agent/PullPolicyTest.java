@@ -1,7 +1,7 @@
 package io.stackctl.node.agent;
 
 import static io.stackctl.fixtures.AssignmentBuilder.task;
-import static io.stackctl.node.agent.WorkerFixture.picture;
+import static io.stackctl.node.agent.WorkerFixture.nodeState;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.Phase;
@@ -20,13 +20,13 @@ import org.junit.jupiter.api.io.TempDir;
 /** Checks when an agent pulls an image. {@code app:1} is on the node, {@code app:2} is not. */
 class PullPolicyTest {
     @TempDir
-    Path folder;
+    Path directory;
 
     private WorkerFixture bench;
 
     @BeforeEach
     void open() {
-        bench = new WorkerFixture(folder);
+        bench = new WorkerFixture(directory);
         bench.engine.offerImage("app:1");
         bench.engine.offerImage("app:2");
     }
@@ -37,7 +37,7 @@ class PullPolicyTest {
     }
 
     @Test
-    void missingDoesNotAskForAnImageThatIsThere() {
+    void missingDoesNotRequestAnImageThatIsThere() {
         bench.engine.hold(Verb.PULL);
         follow("t1", "app:1", PullPolicy.MISSING);
         bench.await("t1", Phase.RUNNING);
@@ -51,7 +51,7 @@ class PullPolicyTest {
     }
 
     @Test
-    void alwaysAsksBeforeEachTaskAlsoForAnImageThatIsThere() {
+    void alwaysQueriesBeforeEachTaskAlsoForAnImageThatIsThere() {
         bench.engine.hold(Verb.PULL);
         follow("t1", "app:1", PullPolicy.ALWAYS);
         bench.awaitMessage("t1", "pulling image app:1");
@@ -60,7 +60,7 @@ class PullPolicyTest {
         bench.await("t1", Phase.RUNNING);
 
         bench.engine.hold(Verb.PULL);
-        bench.follow(picture(2)
+        bench.follow(nodeState(2)
                 .with(task("t1").image("app:1").pull(PullPolicy.ALWAYS))
                 .with(task("t2").image("app:1").pull(PullPolicy.ALWAYS)));
         bench.awaitMessage("t2", "pulling image app:1");
@@ -72,7 +72,7 @@ class PullPolicyTest {
     }
 
     @Test
-    void alwaysDoesNotMakeDoWithTheImageThatIsThere() {
+    void alwaysDoesNotSettleForTheImageThatIsThere() {
         bench.engine.addImage("local:1");
         follow("t1", "local:1", PullPolicy.ALWAYS);
         assertThat(bench.await("t1", Phase.REJECTED).error())
@@ -80,7 +80,7 @@ class PullPolicyTest {
     }
 
     @Test
-    void withoutADigestTheRegistryIsAskedForANewerImageAtEachStart() throws Exception {
+    void withoutADigestTheRegistryIsCheckedForANewerImageAtEachStart() throws Exception {
         bench.engine.publishImage("app:1", "sha256:new");
         follow("t1", "app:1", PullPolicy.MISSING);
         bench.await("t1", Phase.RUNNING);
@@ -98,7 +98,7 @@ class PullPolicyTest {
     }
 
     @Test
-    void aTaskSaysThatItsImageWasBuiltAnewUnderTheSameName() {
+    void aTaskReportsThatItsImageWasBuiltAgainUnderTheSameName() {
         follow("t1", "app:1", PullPolicy.MISSING);
         assertThat(bench.await("t1", Phase.RUNNING).warnings()).isEmpty();
 
@@ -131,6 +131,6 @@ class PullPolicyTest {
     }
 
     private void follow(String task, String image, PullPolicy policy) {
-        bench.follow(picture(1).with(task(task).image(image).pull(policy)));
+        bench.follow(nodeState(1).with(task(task).image(image).pull(policy)));
     }
 }

@@ -13,23 +13,23 @@ import java.util.concurrent.TimeUnit;
 public final class SlowLink implements AutoCloseable {
     private static final int TICK_MILLIS = 50;
 
-    private final ServerSocket door;
+    private final ServerSocket responder;
     private final int bytesPerTick;
     private final ScheduledExecutorService ticks =
             Executors.newSingleThreadScheduledExecutor(Thread.ofVirtual().factory());
 
     public SlowLink(int port, int bytesPerSecond) throws IOException {
-        door = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        responder = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
         bytesPerTick = bytesPerSecond * TICK_MILLIS / 1000;
         Thread.ofVirtual().name("slow-link").start(() -> relay(port));
     }
 
     public int port() {
-        return door.getLocalPort();
+        return responder.getLocalPort();
     }
 
     private void relay(int port) {
-        try (var client = door.accept();
+        try (var client = responder.accept();
                 var server = new Socket(InetAddress.getLoopbackAddress(), port)) {
             var _ = ticks.scheduleAtFixedRate(
                     () -> some(server, client), TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
@@ -51,6 +51,6 @@ public final class SlowLink implements AutoCloseable {
     @Override
     public void close() throws IOException {
         ticks.shutdownNow();
-        door.close();
+        responder.close();
     }
 }

@@ -1,7 +1,7 @@
 package io.stackctl.node.agent;
 
 import static io.stackctl.node.agent.WorkerFixture.LIMIT;
-import static io.stackctl.node.agent.WorkerFixture.picture;
+import static io.stackctl.node.agent.WorkerFixture.nodeState;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.fixtures.Await;
@@ -10,7 +10,7 @@ import io.stackctl.node.limits.AgentLimits;
 import io.stackctl.node.store.LogFormat;
 import io.stackctl.wire.proto.AgentMessage;
 import io.stackctl.wire.proto.ManagerMessage;
-import io.stackctl.wire.proto.Standing;
+import io.stackctl.wire.proto.MembershipUpdate;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -43,9 +43,11 @@ class SyncErrorTest {
                 plane,
                 disk);
         agent.start();
-        Await.until("the session is open", LIMIT, () -> manager.heard.stream().anyMatch(AgentMessage::hasHello));
-        var standing = Standing.newBuilder().setFormats(LogFormat.HIGHEST).setHeartbeatMillis(20);
-        manager.tell(ManagerMessage.newBuilder().setStanding(standing).build());
+        Await.until(
+                "the session is open", LIMIT, () -> manager.received.stream().anyMatch(AgentMessage::hasHello));
+        var membership =
+                MembershipUpdate.newBuilder().setFormats(LogFormat.HIGHEST).setHeartbeatMillis(20);
+        manager.send(ManagerMessage.newBuilder().setMembership(membership).build());
     }
 
     @AfterEach
@@ -57,7 +59,7 @@ class SyncErrorTest {
     @Test
     void anErrorIsReportedUntilTheUpdateIsApplied() {
         kernelRefuses = true;
-        manager.tell(picture(1).build());
+        manager.send(nodeState(1).build());
         awaitCause("nft -f - failed: Operation not supported add rule");
 
         kernelRefuses = false;
@@ -68,7 +70,7 @@ class SyncErrorTest {
     @Test
     void aHangingEngineIsReportedUntilItResponds() {
         bench.engine.hold(Verb.NETWORK);
-        manager.tell(picture(1).network("front", "10.0.1.0/24").build());
+        manager.send(nodeState(1).network("front", "10.0.1.0/24").build());
         awaitCause("the Docker Engine does not finish setting up networks");
 
         bench.engine.release(Verb.NETWORK);
@@ -92,7 +94,7 @@ class SyncErrorTest {
     private void awaitCause(String expected) {
         Await.until("the latest cause is '" + expected + "'", LIMIT, () -> {
             bench.clock.pass(Duration.ofSeconds(1));
-            return manager.heard.stream()
+            return manager.received.stream()
                     .filter(AgentMessage::hasDescribed)
                     .map(message -> message.getDescribed().getDescription().getSyncError())
                     .reduce((_, later) -> later)

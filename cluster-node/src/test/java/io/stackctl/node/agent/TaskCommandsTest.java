@@ -1,7 +1,7 @@
 package io.stackctl.node.agent;
 
 import static io.stackctl.fixtures.AssignmentBuilder.task;
-import static io.stackctl.node.agent.WorkerFixture.picture;
+import static io.stackctl.node.agent.WorkerFixture.nodeState;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Relays an exec command between an engine and a client of the managers. */
 class TaskCommandsTest {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final FakeManager manager = new FakeManager();
     private WorkerFixture bench;
@@ -31,9 +31,9 @@ class TaskCommandsTest {
 
     @BeforeEach
     void runTask() {
-        bench = new WorkerFixture(folder);
+        bench = new WorkerFixture(directory);
         commands = new TaskCommands(manager, bench.worker, bench.engine, bench.worker.processes());
-        bench.follow(picture(1).with(task("t1")));
+        bench.follow(nodeState(1).with(task("t1")));
         bench.await("t1", Phase.RUNNING);
     }
 
@@ -46,11 +46,11 @@ class TaskCommandsTest {
     @Test
     void inputReachesTheCommandAndItsOutputAndCodeComeBack() {
         start("t1");
-        manager.client.say(ExecInput.newBuilder().setInput(ByteString.copyFromUtf8("hello")));
-        manager.client.say(ExecInput.newBuilder()
+        manager.client.send(ExecInput.newBuilder().setInput(ByteString.copyFromUtf8("hello")));
+        manager.client.send(ExecInput.newBuilder()
                 .setSize(TerminalSizeMessage.newBuilder().setRows(40).setColumns(100)));
-        manager.client.say(ExecInput.newBuilder().setEnd(ExecEndOfInput.getDefaultInstance()));
-        assertThat(heard(4))
+        manager.client.send(ExecInput.newBuilder().setEnd(ExecEndOfInput.getDefaultInstance()));
+        assertThat(received(4))
                 .containsExactly(
                         ExecOutput.newBuilder().setRequestId("r1").build(),
                         ExecOutput.newBuilder()
@@ -66,17 +66,17 @@ class TaskCommandsTest {
     @Test
     void aCommandWhoseClientIsGoneIsHungUpOn() {
         start("t1");
-        manager.client.say(ExecInput.newBuilder().setInput(ByteString.copyFromUtf8("hello")));
-        heard(2);
+        manager.client.send(ExecInput.newBuilder().setInput(ByteString.copyFromUtf8("hello")));
+        received(2);
         manager.client.go();
         Await.until("the command receives a hangup", WorkerFixture.LIMIT, () -> !bench.hungUp.isEmpty());
-        assertThat(bench.hungUp).allSatisfy(told -> assertThat(told).endsWith(" 4711"));
+        assertThat(bench.hungUp).allSatisfy(reported -> assertThat(reported).endsWith(" 4711"));
     }
 
     @Test
-    void aTaskThatIsNotHereIsTold() {
+    void aTaskThatIsNotHereIsReported() {
         start("other");
-        assertThat(heard(2).getLast().getRefused()).isEqualTo("task other is no longer on this node");
+        assertThat(received(2).getLast().getRefused()).isEqualTo("task other is no longer on this node");
     }
 
     private void start(String task) {
@@ -87,8 +87,8 @@ class TaskCommandsTest {
                 .build());
     }
 
-    private List<ExecOutput> heard(int count) {
-        Await.until(count + " messages", WorkerFixture.LIMIT, () -> manager.client.heard.size() >= count);
-        return manager.client.heard;
+    private List<ExecOutput> received(int count) {
+        Await.until(count + " messages", WorkerFixture.LIMIT, () -> manager.client.received.size() >= count);
+        return manager.client.received;
     }
 }

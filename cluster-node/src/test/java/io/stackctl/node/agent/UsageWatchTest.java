@@ -1,7 +1,7 @@
 package io.stackctl.node.agent;
 
 import static io.stackctl.fixtures.AssignmentBuilder.task;
-import static io.stackctl.node.agent.WorkerFixture.picture;
+import static io.stackctl.node.agent.WorkerFixture.nodeState;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stackctl.cluster.Phase;
@@ -14,11 +14,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 class UsageWatchTest {
     @Test
-    void anEngineThatIsAwayIsSaidToBe(@TempDir Path folder) {
-        try (var bench = new WorkerFixture(folder);
-                var absent =
-                        new DockerRuntime(URI.create("unix://" + folder.resolve("none.sock")), WorkerFixture.OWNER)) {
-            bench.follow(picture(1).with(task("t1")).with(task("t2")));
+    void anEngineThatIsUnreachableIsReported(@TempDir Path directory) {
+        try (var bench = new WorkerFixture(directory);
+                var absent = new DockerRuntime(
+                        URI.create("unix://" + directory.resolve("none.sock")), WorkerFixture.OWNER)) {
+            bench.follow(nodeState(1).with(task("t1")).with(task("t2")));
             bench.await("t1", Phase.RUNNING);
             var watch = new UsageWatch(bench.worker, absent);
             assertThatThrownBy(watch::next)

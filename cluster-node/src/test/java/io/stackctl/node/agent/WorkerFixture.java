@@ -65,13 +65,13 @@ public final class WorkerFixture implements AutoCloseable {
     /** The ports that containers listen on; empty if they cannot be determined. */
     public volatile Optional<OpenPorts> openPorts = Optional.empty();
 
-    public final AtomicInteger openPortsAsked = new AtomicInteger();
+    public final AtomicInteger openPortsQueried = new AtomicInteger();
 
     Reporter reporter = new Reporter();
     /** Whether the engine responds, as seen by the stale task barrier. */
-    public volatile boolean engineAnswers = true;
+    public volatile boolean engineResponds = true;
 
-    public final AtomicInteger engineAsked = new AtomicInteger();
+    public final AtomicInteger engineQueried = new AtomicInteger();
     public Worker worker;
 
     /** Applies from the next {@link #restartWorker}. */
@@ -81,28 +81,28 @@ public final class WorkerFixture implements AutoCloseable {
     final List<String> hungUp = new CopyOnWriteArrayList<>();
 
     private final Owner owner;
-    private final Duration patience;
+    private final Duration timeout;
     private final Path leaseFile;
 
-    public WorkerFixture(Path folder) {
-        this(folder, OWNER);
+    public WorkerFixture(Path directory) {
+        this(directory, OWNER);
     }
 
-    public WorkerFixture(Path folder, Owner owner) {
-        this(folder, owner, LIMIT);
+    public WorkerFixture(Path directory, Owner owner) {
+        this(directory, owner, LIMIT);
     }
 
-    /** {@code patience} is how long a returning worker waits for stale tasks, beyond their stop grace period. */
-    public WorkerFixture(Path folder, Duration patience) {
-        this(folder, OWNER, patience);
+    /** {@code timeout} is how long a returning worker waits for stale tasks, beyond their stop grace period. */
+    public WorkerFixture(Path directory, Duration timeout) {
+        this(directory, OWNER, timeout);
     }
 
-    private WorkerFixture(Path folder, Owner owner, Duration patience) {
+    private WorkerFixture(Path directory, Owner owner, Duration timeout) {
         this.owner = owner;
-        this.patience = patience;
+        this.timeout = timeout;
         this.engine = new FakeRuntime(owner);
         try {
-            files = SecretFiles.at(folder, new FakeMemoryMount());
+            files = SecretFiles.at(directory, new FakeMemoryMount());
             leaseFile = Files.createTempDirectory("lease").resolve("lease");
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
@@ -112,12 +112,12 @@ public final class WorkerFixture implements AutoCloseable {
     }
 
     private Worker startWorker() {
-        var worker = new Worker(tools());
+        var worker = new Worker(context());
         worker.start();
         return worker;
     }
 
-    public TaskRunnerContext tools() {
+    public TaskRunnerContext context() {
         return new TaskRunnerContext(
                 owner,
                 engine,
@@ -129,7 +129,7 @@ public final class WorkerFixture implements AutoCloseable {
                 new RegistryCredentialCache(),
                 reporter,
                 new Leases(clock, leaseFile),
-                new StaleTaskBarrier(patience, this::engineAnswers),
+                new StaleTaskBarrier(timeout, this::engineResponds),
                 new LocalRoutingTracker(),
                 new FakeProcesses(engine, this::openPorts, hungUp),
                 () -> Instant.EPOCH,
@@ -149,25 +149,25 @@ public final class WorkerFixture implements AutoCloseable {
     }
 
     private Optional<OpenPorts> openPorts() {
-        openPortsAsked.incrementAndGet();
+        openPortsQueried.incrementAndGet();
         return openPorts;
     }
 
-    private boolean engineAnswers() {
-        engineAsked.incrementAndGet();
-        return engineAnswers;
+    private boolean engineResponds() {
+        engineQueried.incrementAndGet();
+        return engineResponds;
     }
 
-    public static NodeStateBuilder picture(long revision) {
-        return NodeStateBuilder.picture(NODE, revision);
+    public static NodeStateBuilder nodeState(long revision) {
+        return NodeStateBuilder.nodeState(NODE, revision);
     }
 
-    public void follow(NodeStateBuilder picture) {
-        follow(picture.build(), Map.of());
+    public void follow(NodeStateBuilder nodeState) {
+        follow(nodeState.build(), Map.of());
     }
 
-    public void follow(NodePicture picture, Map<ContentKey, Bytes> contents) {
-        worker.follow(picture, contents, true);
+    public void follow(NodePicture nodeState, Map<ContentKey, Bytes> contents) {
+        worker.apply(nodeState, contents, true);
     }
 
     static TaskKey key(String task) {

@@ -1,7 +1,7 @@
 package io.stackctl.node.agent;
 
 import static io.stackctl.fixtures.AssignmentBuilder.task;
-import static io.stackctl.node.agent.WorkerFixture.picture;
+import static io.stackctl.node.agent.WorkerFixture.nodeState;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.Bytes;
@@ -30,13 +30,13 @@ class WorkerTest {
     private static final ContentKey PASSWORD = new ContentKey(Kind.SECRET, "secret-1");
 
     @TempDir
-    Path folder;
+    Path directory;
 
     private WorkerFixture bench;
 
     @BeforeEach
     void open() {
-        bench = new WorkerFixture(folder);
+        bench = new WorkerFixture(directory);
     }
 
     @AfterEach
@@ -45,12 +45,13 @@ class WorkerTest {
     }
 
     @Test
-    void aTaskThatLeftThePictureLeavesNothingBehind() throws IOException {
-        bench.follow(picture(1).network("front", "10.0.1.0/24").with(task("t1").on("front", "10.0.1.5")));
+    void aTaskThatLeftTheNodeStateLeavesNothingBehind() throws IOException {
+        bench.follow(
+                nodeState(1).network("front", "10.0.1.0/24").with(task("t1").on("front", "10.0.1.5")));
         bench.await("t1", Phase.RUNNING);
         assertThat(bench.files.tasks()).containsExactly("t1");
 
-        bench.follow(picture(2));
+        bench.follow(nodeState(2));
 
         bench.awaitGone("t1");
         Await.until("its network is gone", WorkerFixture.LIMIT, () -> networks() == 0);
@@ -60,13 +61,13 @@ class WorkerTest {
 
     @Test
     void aNewLifeOfTheDaemonFindsTheContainersAgainAndStartsNone() {
-        bench.follow(picture(1).with(task("t1")).with(task("t2")));
+        bench.follow(nodeState(1).with(task("t1")).with(task("t2")));
         bench.await("t1", Phase.RUNNING);
         bench.await("t2", Phase.RUNNING);
 
         bench.restartWorker();
-        bench.engine.exitUnheard("t2", 3);
-        bench.worker.resume(picture(1).with(task("t1")).with(task("t2")).build(), Map.of());
+        bench.engine.exitWithoutEvent("t2", 3);
+        bench.worker.resume(nodeState(1).with(task("t1")).with(task("t2")).build(), Map.of());
 
         bench.await("t1", Phase.RUNNING);
         assertThat(bench.await("t2", Phase.FAILED).exitCode()).contains(3);
@@ -74,65 +75,65 @@ class WorkerTest {
     }
 
     @Test
-    void aPictureFromDiskMakesNothingNew() {
-        bench.worker.resume(picture(1).with(task("t1")).build(), Map.of());
+    void aNodeStateFromDiskCreatesNothingNew() {
+        bench.worker.resume(nodeState(1).with(task("t1")).build(), Map.of());
         bench.await("t1", Phase.PREPARING);
 
         assertThat(bench.engine.of("t1")).isEmpty();
 
-        bench.follow(picture(2).with(task("t1")));
+        bench.follow(nodeState(2).with(task("t1")));
         bench.await("t1", Phase.RUNNING);
     }
 
     @Test
-    void aContainerThatIsGoneAfterARestartIsNotMadeAgain() {
-        bench.follow(picture(1).with(task("t1")));
+    void aContainerThatIsGoneAfterARestartIsNotRecreated() {
+        bench.follow(nodeState(1).with(task("t1")));
         bench.await("t1", Phase.RUNNING);
         var recorded = new TreeMap<>(bench.reporter.statuses());
 
         bench.restartWorker();
         bench.engine.vanish("t1");
-        bench.worker.resume(picture(1).with(task("t1")).build(), recorded);
+        bench.worker.resume(nodeState(1).with(task("t1")).build(), recorded);
 
         bench.await("t1", Phase.FAILED);
-        bench.follow(picture(2).with(task("t1")));
+        bench.follow(nodeState(2).with(task("t1")));
         assertThat(bench.engine.of("t1")).isEmpty();
     }
 
     @Test
-    void strangersOfOursGoAfterACompletePictureOnly() {
-        bench.follow(picture(5).with(task("t1")));
+    void unknownContainersOfOursGoAfterACompleteNodeStateOnly() {
+        bench.follow(nodeState(5).with(task("t1")));
         bench.await("t1", Phase.RUNNING);
         bench.restartWorker();
 
-        bench.worker.resume(picture(5).build(), Map.of());
-        bench.worker.follow(picture(6).with(task("t2")).build(), Map.of(), false);
+        bench.worker.resume(nodeState(5).build(), Map.of());
+        bench.worker.apply(nodeState(6).with(task("t2")).build(), Map.of(), false);
         bench.await("t2", Phase.RUNNING);
         assertThat(bench.engine.of("t1")).isPresent();
 
-        bench.follow(picture(7).with(task("t2")));
+        bench.follow(nodeState(7).with(task("t2")));
         bench.awaitGone("t1");
     }
 
     @Test
-    void aPictureOlderThanOneSeenBeforeRemovesNoStranger() {
-        bench.follow(picture(5).with(task("t1")));
+    void aNodeStateOlderThanOneSeenBeforeRemovesNoUnknownContainer() {
+        bench.follow(nodeState(5).with(task("t1")));
         bench.await("t1", Phase.RUNNING);
         bench.restartWorker();
-        bench.worker.resume(picture(5).build(), Map.of());
+        bench.worker.resume(nodeState(5).build(), Map.of());
 
-        bench.follow(picture(4).with(task("t2")));
+        bench.follow(nodeState(4).with(task("t2")));
         bench.await("t2", Phase.RUNNING);
 
         assertThat(bench.engine.of("t1")).isPresent();
-        bench.follow(picture(5).with(task("t2")));
+        bench.follow(nodeState(5).with(task("t2")));
         bench.awaitGone("t1");
     }
 
     @Test
-    void aTaskWhosePortAnotherProcessHasIsRejectedBeforeAnythingIsMade() {
+    void aTaskWhosePortAnotherProcessHasIsRejectedBeforeAnythingIsCreated() {
         bench.takenPorts.put(8000, "port 8000/tcp is in use (0.0.0.0) by nginx (pid 812)");
-        bench.follow(picture(1).with(task("t1")).publishing(task("t1"), 8000));
+        bench.follow(nodeState(1).with(task("t1")).publishing(task("t1"), 8000));
 
         var status = bench.await("t1", Phase.REJECTED);
 
@@ -142,11 +143,11 @@ class WorkerTest {
 
     @Test
     void aTaskThatRunsKeepsRunningWhenAnotherProcessTakesItsPort() {
-        bench.follow(picture(1).with(task("t1")).publishing(task("t1"), 8000));
+        bench.follow(nodeState(1).with(task("t1")).publishing(task("t1"), 8000));
         bench.await("t1", Phase.RUNNING);
         bench.takenPorts.put(8000, "port 8000/tcp is in use (0.0.0.0)");
 
-        bench.follow(picture(2)
+        bench.follow(nodeState(2)
                 .with(task("t1"))
                 .publishing(task("t1"), 8000)
                 .with(task("t2").ofService("other")));
@@ -158,12 +159,12 @@ class WorkerTest {
     @Test
     void fourContainersAreStartedAtOneTime() {
         bench.engine.hold(Verb.START);
-        var picture = picture(1);
+        var nodeState = nodeState(1);
         for (int i = 0; i < 10; i++) {
-            picture.with(task("t" + i).slot(new Slot.Replica(i + 1)));
+            nodeState.with(task("t" + i).slot(new Slot.Replica(i + 1)));
         }
 
-        bench.follow(picture);
+        bench.follow(nodeState);
         Await.until(
                 "four starts are pending in the engine", WorkerFixture.LIMIT, () -> bench.engine.held(Verb.START) == 4);
 
@@ -176,10 +177,10 @@ class WorkerTest {
 
     @Test
     void aSecretIsAFileOfItsTaskOnceItsContentHasCome() throws IOException {
-        bench.follow(picture(1).with(withSecret("t1")));
+        bench.follow(nodeState(1).with(withSecret("t1")));
         bench.awaitMessage("t1", "waiting for the content of secret db_password");
 
-        bench.follow(picture(2).with(withSecret("t1")).build(), Map.of(PASSWORD, Bytes.of(new byte[] {1, 2, 3})));
+        bench.follow(nodeState(2).with(withSecret("t1")).build(), Map.of(PASSWORD, Bytes.of(new byte[] {1, 2, 3})));
 
         bench.await("t1", Phase.RUNNING);
         var bind = bench.engine.orderOf("t1").files().getFirst();
@@ -190,15 +191,15 @@ class WorkerTest {
 
     @Test
     void filesAreFoundAgainWithoutTheirContent() {
-        bench.follow(picture(1).with(withSecret("t1")).build(), Map.of(PASSWORD, Bytes.of(new byte[] {7})));
+        bench.follow(nodeState(1).with(withSecret("t1")).build(), Map.of(PASSWORD, Bytes.of(new byte[] {7})));
         bench.await("t1", Phase.RUNNING);
 
         bench.restartWorker();
-        bench.follow(picture(1).with(withSecret("t1")));
+        bench.follow(nodeState(1).with(withSecret("t1")));
 
         bench.await("t1", Phase.RUNNING);
         assertThat(bench.engine.starts("t1")).isEqualTo(1);
-        assertThat(folder.resolve("t1").resolve("0")).hasBinaryContent(new byte[] {7});
+        assertThat(directory.resolve("t1").resolve("0")).hasBinaryContent(new byte[] {7});
     }
 
     private AssignmentBuilder withSecret(String task) {
@@ -211,7 +212,7 @@ class WorkerTest {
     /** Returns the current user's ID, because only root may change a file's owner. */
     private String id(String which) {
         try {
-            return Files.getAttribute(folder, "unix:" + which).toString();
+            return Files.getAttribute(directory, "unix:" + which).toString();
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }

@@ -167,13 +167,13 @@ public final class ControlPlaneFixture implements AutoCloseable {
                 Duration.ofSeconds(5),
                 Authority.create(Instant.now()).trust(Trust.CERTIFICATE_LIFE),
                 Optional.empty());
-        Replies.await(loop.ask(request));
+        Replies.await(loop.submit(request));
         join();
     }
 
     private void join() throws InterruptedException {
         var description = NodeBuilder.node("host", 8L << 30, Instant.EPOCH).description();
-        loop.tell(new Message.Joined(NODE, 1, description, "192.0.2.1"));
+        loop.post(new Message.Joined(NODE, 1, description, "192.0.2.1"));
         // Tests compare states, so the node's own updates must not arrive in between.
         until(
                 "the node accepts tasks",
@@ -206,7 +206,7 @@ public final class ControlPlaneFixture implements AutoCloseable {
                 id,
                 "192.0.2.2:2377",
                 0);
-        var _ = Replies.await(loop.ask(join));
+        var _ = Replies.await(loop.submit(join));
     }
 
     /** Opens a separate channel, as each CLI process has. */
@@ -231,7 +231,7 @@ public final class ControlPlaneFixture implements AutoCloseable {
     void cling(boolean on) throws InterruptedException {
         clinging = on;
         if (!on) {
-            tell(state());
+            send(state());
         }
     }
 
@@ -241,14 +241,14 @@ public final class ControlPlaneFixture implements AutoCloseable {
         store.lead();
         loop.awaitLeading(LIMIT);
         join();
-        loop.tell(new Message.RevisionApplied(NODE, state()::revision));
+        loop.post(new Message.RevisionApplied(NODE, state()::revision));
     }
 
     private void work() {
         try {
             while (!publisher.closed()) {
                 var state = state();
-                tell(state);
+                send(state);
                 publisher.after(state.revision(), Duration.ofSeconds(1));
             }
         } catch (InterruptedException e) {
@@ -256,16 +256,16 @@ public final class ControlPlaneFixture implements AutoCloseable {
         }
     }
 
-    private void tell(ClusterState state) throws InterruptedException {
+    private void send(ClusterState state) throws InterruptedException {
         var statuses = new TreeMap<TaskKey, Status>();
         state.tasks()
                 .values()
                 .forEach(task -> next(state, task)
                         .ifPresent(phase -> statuses.put(task.key(), Status.of(phase, state.at(), "reported"))));
         if (!statuses.isEmpty()) {
-            loop.tell(new Message.Reported(NODE, statuses, () -> {}));
+            loop.post(new Message.Reported(NODE, statuses, () -> {}));
         }
-        loop.tell(new Message.RevisionApplied(NODE, state::revision));
+        loop.post(new Message.RevisionApplied(NODE, state::revision));
     }
 
     private Optional<Phase> next(ClusterState state, Task task) {

@@ -22,7 +22,7 @@ public final class Gate implements Request<String>, AutoCloseable {
     private final CompletableFuture<Outcome<String>> outcome;
 
     public Gate(ControlLoop loop) throws InterruptedException {
-        outcome = loop.ask(this);
+        outcome = loop.submit(this);
         assertThat(entered.await(LIMIT_SECONDS, TimeUnit.SECONDS)).isTrue();
     }
 
@@ -58,7 +58,7 @@ public final class Gate implements Request<String>, AutoCloseable {
     }
 
     @Override
-    public String again(Answered answered) {
+    public String again(Answered responded) {
         return "";
     }
 

@@ -26,13 +26,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks which deploys query an agent about its ports. The agent in this test never responds. */
 final class HostPortQueryTest {
-    private final List<ManagerMessage> heard = new CopyOnWriteArrayList<>();
+    private final List<ManagerMessage> received = new CopyOnWriteArrayList<>();
 
     @ParameterizedTest
     @CsvSource({"true, false, true", "false, false, false", "true, true, false"})
-    void anOldAgentIsNotAskedNorAnyAboutInheritedPorts(
-            boolean knows, boolean inherits, boolean asked, @TempDir Path folder) throws Exception {
-        try (var cluster = new ProcessCluster(folder)) {
+    void anOldAgentIsNotQueriedNorAnyAboutInheritedPorts(
+            boolean knows, boolean inherits, boolean requested, @TempDir Path directory) throws Exception {
+        try (var cluster = new ProcessCluster(directory)) {
             cluster.stopAgent();
             var node = cluster.state().nodes().values().findFirst().orElseThrow();
             var channel = cluster.channel();
@@ -44,9 +44,9 @@ final class HostPortQueryTest {
                                         .setNodeId(node.id().value())
                                         .setIncarnation(1)
                                         .setDescription(NodeCodec.toMessage(node.description()))
-                                        .setTakesHostQuestions(knows))
+                                        .setAcceptsHostQueries(knows))
                                 .build());
-                Await.until("the welcome", ControlPlaneFixture.LIMIT, () -> !heard.isEmpty());
+                Await.until("the welcome", ControlPlaneFixture.LIMIT, () -> !received.isEmpty());
 
                 var _ = ControlGrpc.newBlockingStub(channel)
                         .deploy(request().setInheritsPorts(inherits).build());
@@ -54,10 +54,10 @@ final class HostPortQueryTest {
                 Await.until(
                         "the agent receives the port",
                         ControlPlaneFixture.LIMIT,
-                        () -> heard.stream()
+                        () -> received.stream()
                                 .anyMatch(message -> message.getAssignments().getFrontendsCount() > 0));
-                assertThat(heard.stream().anyMatch(ManagerMessage::hasHostQuestion))
-                        .isEqualTo(asked);
+                assertThat(received.stream().anyMatch(ManagerMessage::hasHostQuery))
+                        .isEqualTo(requested);
             } finally {
                 channel.shutdownNow();
             }
@@ -79,7 +79,7 @@ final class HostPortQueryTest {
     private final class Ear implements StreamObserver<ManagerMessage> {
         @Override
         public void onNext(ManagerMessage message) {
-            heard.add(message);
+            received.add(message);
         }
 
         @Override

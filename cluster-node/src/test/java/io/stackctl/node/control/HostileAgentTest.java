@@ -42,7 +42,7 @@ final class HostileAgentTest {
             var state = world.state();
             var task = state.tasks().values().findFirst().orElseThrow();
             var port = new Status.HostPort(1, 2, io.stackctl.spec.PortSpec.Protocol.TCP);
-            var said = new Status(
+            var output = new Status(
                     Phase.FAILED,
                     Instant.EPOCH,
                     LONG,
@@ -51,7 +51,7 @@ final class HostileAgentTest {
                     Optional.of(LONG),
                     Optional.empty(),
                     Collections.nCopies(Limits.HOST_PORTS + 1, port));
-            var statuses = new TreeMap<>(java.util.Map.of(task.key(), said));
+            var statuses = new TreeMap<>(java.util.Map.of(task.key(), output));
             var changes = StatusReports.changes(state, task.node().orElseThrow(), statuses, state.at());
 
             var taken =
@@ -66,11 +66,11 @@ final class HostileAgentTest {
     }
 
     @Test
-    void aGreetingThatIsTooLargeCostsTheSessionAlone(@TempDir Path folder) throws Exception {
-        try (var cluster = new ProcessCluster(folder)) {
+    void aGreetingThatIsTooLargeCostsTheSessionAlone(@TempDir Path directory) throws Exception {
+        try (var cluster = new ProcessCluster(directory)) {
             var node = cluster.state().nodes().values().findFirst().orElseThrow();
-            var said = NodeCodec.toMessage(node.description()).toBuilder().setHostname("x".repeat(9 << 20));
-            var hello = Hello.newBuilder().setNodeId(node.id().value()).setDescription(said);
+            var output = NodeCodec.toMessage(node.description()).toBuilder().setHostname("x".repeat(9 << 20));
+            var hello = Hello.newBuilder().setNodeId(node.id().value()).setDescription(output);
             var end = new CompletableFuture<Throwable>();
             var channel = cluster.channel();
             try {

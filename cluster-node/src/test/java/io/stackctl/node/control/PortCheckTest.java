@@ -15,7 +15,7 @@ import io.stackctl.spec.Constraint;
 import io.stackctl.spec.StackSpec;
 import io.stackctl.wire.SpecCodec;
 import io.stackctl.wire.proto.DeployRequest;
-import io.stackctl.wire.proto.HostQuestion;
+import io.stackctl.wire.proto.HostQuery;
 import io.stackctl.wire.proto.RemoveStacksRequest;
 import io.stackctl.wire.proto.ResolveImageMessage;
 import java.util.List;
@@ -28,8 +28,8 @@ import org.junit.jupiter.api.Test;
 
 /** Checks ports on a node where every port is in use. */
 final class PortCheckTest {
-    private final AtomicInteger questions = new AtomicInteger();
-    private final HostSurvey survey = new HostSurvey(this::answer);
+    private final AtomicInteger queries = new AtomicInteger();
+    private final HostSurvey survey = new HostSurvey(this::respond);
     private volatile int takenFor = Integer.MAX_VALUE;
     private ControlPlaneFixture world;
 
@@ -62,7 +62,7 @@ final class PortCheckTest {
     }
 
     @Test
-    void nobodyIsAskedAboutWhatTheClusterHoldsOrChooses() throws Exception {
+    void nothingIsQueriedAboutWhatTheClusterHoldsOrChooses() throws Exception {
         deploy("first", mesh("web"));
         for (var service : List.of(
                 mesh("web"),
@@ -72,7 +72,7 @@ final class PortCheckTest {
                 service("web").published(80, Optional.empty()))) {
             assertThat(check(service)).isEmpty();
         }
-        assertThat(questions).hasValue(0);
+        assertThat(queries).hasValue(0);
     }
 
     @Test
@@ -91,10 +91,10 @@ final class PortCheckTest {
     }
 
     @Test
-    void aRetryAsksNobody() throws Exception {
+    void aRetryQueriesNoNode() throws Exception {
         deploy("checked", service("web"));
         assertThat(check(mesh("web"))).isEmpty();
-        assertThat(questions).hasValue(0);
+        assertThat(queries).hasValue(0);
     }
 
     @Test
@@ -117,12 +117,12 @@ final class PortCheckTest {
         }
     }
 
-    private boolean answer(NodeId node, HostQuestion question) {
-        boolean taken = questions.incrementAndGet() <= takenFor;
+    private boolean respond(NodeId node, HostQuery query) {
+        boolean taken = queries.incrementAndGet() <= takenFor;
         var prober = new HostProber(
                 port -> port.published().filter(_ -> taken).map(number -> "nginx has " + number),
                 _ -> FirewallFaults.NONE);
-        survey.take(prober.answer(question), node);
+        survey.take(prober.probe(query), node);
         return true;
     }
 
@@ -130,8 +130,8 @@ final class PortCheckTest {
         return check(survey, service);
     }
 
-    private List<String> check(HostSurvey asked, SpecBuilder service) throws Exception {
-        return new PortCheck(world::state, asked).check(new RequestId("checked"), List.of(service.build()));
+    private List<String> check(HostSurvey requested, SpecBuilder service) throws Exception {
+        return new PortCheck(world::state, requested).check(new RequestId("checked"), List.of(service.build()));
     }
 
     private static SpecBuilder service(String name) {

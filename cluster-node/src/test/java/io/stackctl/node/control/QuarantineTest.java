@@ -153,7 +153,7 @@ final class QuarantineTest {
     @Test
     void aBugIsContainedAndShownWhileTheClusterWritesFormatFive() throws Exception {
         // The node reads only older formats, so the leader does not raise the format again.
-        ask(state -> List.of(new Change.PutSettings(state.settings().withFormat(5))), _ -> "");
+        query(state -> List.of(new Change.PutSettings(state.settings().withFormat(5))), _ -> "");
         settled("shop", "app:1");
 
         deploy("shop", "poison");
@@ -190,7 +190,7 @@ final class QuarantineTest {
     @Test
     void aBugInAResponseReportsThatTheChangeWasApplied() throws Exception {
         var outcome =
-                ask(state -> List.of(new Change.PutSettings(state.settings().withTaskHistory(9))), _ -> {
+                query(state -> List.of(new Change.PutSettings(state.settings().withTaskHistory(9))), _ -> {
                     throw new IllegalArgumentException(SECRET);
                 });
 
@@ -206,7 +206,7 @@ final class QuarantineTest {
         settled("shop", "app:1");
         brokenForAll = true;
 
-        world.loop().tell(new Message.Fence(() -> {}));
+        world.loop().post(new Message.Fence(() -> {}));
 
         var fatal = world.fatal().get(ControlPlaneFixture.LIMIT.toSeconds(), TimeUnit.SECONDS);
         assertThat(fatal).hasMessageContaining("stackd --safe-mode");
@@ -221,11 +221,11 @@ final class QuarantineTest {
         assertThatThrownBy(strict::close).isInstanceOf(AssertionError.class);
     }
 
-    private Outcome<String> ask(Function<ClusterState, List<Change>> changes, Function<Revision, String> reply)
+    private Outcome<String> query(Function<ClusterState, List<Change>> changes, Function<Revision, String> reply)
             throws Exception {
         var id = new RequestId(id());
         return world.loop()
-                .ask(new Request<String>() {
+                .submit(new Request<String>() {
                     @Override
                     public RequestId id() {
                         return id;
@@ -242,7 +242,7 @@ final class QuarantineTest {
                     }
 
                     @Override
-                    public String again(Answered answered) {
+                    public String again(Answered responded) {
                         return "";
                     }
                 })

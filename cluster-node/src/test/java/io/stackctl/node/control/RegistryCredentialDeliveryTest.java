@@ -49,18 +49,18 @@ class RegistryCredentialDeliveryTest {
     private static final String APP_2 = REGISTRY + "/app:2";
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     private final RegistryLogin login = login("name:" + UUID.randomUUID());
     /** The credentials used for the latest digest lookup of each image. */
-    private final ConcurrentMap<String, Optional<RegistryLogin>> asked = new ConcurrentHashMap<>();
+    private final ConcurrentMap<String, Optional<RegistryLogin>> requested = new ConcurrentHashMap<>();
 
     private ProcessCluster cluster;
     private ManagedChannel channel;
 
     @BeforeEach
     void start() throws Exception {
-        cluster = new ProcessCluster(folder, this::digest);
+        cluster = new ProcessCluster(directory, this::digest);
         channel = cluster.channel();
         cluster.engine().offerImage(APP, login);
         cluster.engine().offerImage(APP_2, login);
@@ -73,7 +73,7 @@ class RegistryCredentialDeliveryTest {
     }
 
     private Optional<RegistryImage> digest(String image, Optional<RegistryLogin> with) throws RuntimeFailure {
-        asked.put(image, with);
+        requested.put(image, with);
         if (!with.equals(Optional.of(login))) {
             throw new RuntimeFailure(RuntimeFailure.Kind.LOGIN, "no basic auth credentials");
         }
@@ -90,7 +90,7 @@ class RegistryCredentialDeliveryTest {
         running(APP);
 
         assertThat(reply.getWarningsList()).isEmpty();
-        assertThat(asked).containsEntry(APP, Optional.of(login));
+        assertThat(requested).containsEntry(APP, Optional.of(login));
         // A running agent rewrites its files.
         cluster.stopAgent();
         assertThat(filesWith(login.encoded())).isEmpty();
@@ -99,7 +99,7 @@ class RegistryCredentialDeliveryTest {
 
     private List<Path> filesWith(String text) throws IOException {
         var found = new ArrayList<Path>();
-        try (var files = Files.walk(folder)) {
+        try (var files = Files.walk(directory)) {
             for (var file : files.filter(Files::isRegularFile).toList()) {
                 if (Files.readString(file, StandardCharsets.ISO_8859_1).contains(text)) {
                     found.add(file);
@@ -113,16 +113,16 @@ class RegistryCredentialDeliveryTest {
     void onlyNodesWithATaskOfTheServiceGetItsLogin() {
         deploy(APP, Optional.of(login));
         var task = running(APP);
-        var pictures = Pictures.of(cluster.state());
+        var nodeStates = Pictures.of(cluster.state());
         assertThat(AssignedLogins.of(
-                        cluster.state(), pictures.picture(task.node().orElseThrow())))
+                        cluster.state(), nodeStates.picture(task.node().orElseThrow())))
                 .containsOnlyKeys(task.key().service());
-        assertThat(AssignedLogins.of(cluster.state(), pictures.picture(new NodeId("another"))))
+        assertThat(AssignedLogins.of(cluster.state(), nodeStates.picture(new NodeId("another"))))
                 .isEmpty();
     }
 
     @Test
-    void aDeployWithoutALoginGoesOnWithTheOneThatIsKept() {
+    void aDeployWithoutALoginContinuesWithTheOneThatIsKept() {
         deploy(APP, Optional.of(login));
         running(APP);
 
@@ -130,7 +130,7 @@ class RegistryCredentialDeliveryTest {
         running(APP_2);
 
         assertThat(reply.getWarningsList()).isEmpty();
-        assertThat(asked).containsEntry(APP_2, Optional.of(login));
+        assertThat(requested).containsEntry(APP_2, Optional.of(login));
     }
 
     @Test
@@ -148,7 +148,7 @@ class RegistryCredentialDeliveryTest {
     }
 
     @Test
-    void whoSentNoLoginIsToldToAndItCuresTheServiceWithoutAnotherChange() {
+    void aClientThatSentNoLoginIsAdvisedToAndItCuresTheServiceWithoutAnotherChange() {
         var remedy =
                 "if the image is private, run docker login " + REGISTRY + ", then deploy with --with-registry-auth";
 

@@ -128,7 +128,7 @@ final class StackControlTest {
     }
 
     @Test
-    void aServiceThatOnlyTheFailedRevisionHadGoesAndAtNoTimeDoesTheStackLookSettled() {
+    void aServiceThatOnlyTheFailedRevisionHadGoesAndAtNoTimeDoesTheStackAppearSettled() {
         settled("app:1");
         var failed = request("app:1", "bad:1").build();
         var revision = world.control().deploy(failed).getRevision();
@@ -144,7 +144,7 @@ final class StackControlTest {
     }
 
     @Test
-    void whoFailedIsToldApartFromWhoHadGoneBackBefore() {
+    void aFailedServiceIsDistinguishedFromOneThatHadRolledBackBefore() {
         settled("app:1", "app:1");
         world.control().deploy(request("bad:1", "app:1").build());
         world.until("the rollback", state -> phase(state) == StackPhase.ROLLED_BACK);
@@ -183,7 +183,7 @@ final class StackControlTest {
     }
 
     @Test
-    void aDeployBuildsBesideTheStackOfItsNameThatIsOnTheWayOut() throws Exception {
+    void aDeployBuildsBesideTheStackOfItsNameThatIsBeingRemoved() throws Exception {
         settled("app:1");
         world.cling(true);
         remove();
@@ -204,7 +204,7 @@ final class StackControlTest {
     }
 
     @Test
-    void aRollbackGoesOnUnderANewLeader() throws Exception {
+    void aRollbackContinuesUnderANewLeader() throws Exception {
         settled("app:1");
         world.cling(true);
         world.control().deploy(request("bad:1").build());

@@ -28,24 +28,24 @@ class ChangeCostTest {
 
     private static long cost(int nodes, int services) {
         var cluster = new LargeCluster(nodes, 1, services, TASKS, TASKS);
-        var pictures = Pictures.of(cluster.state());
-        var before = pictures.picture(LargeCluster.nodeId(0));
+        var nodeStates = Pictures.of(cluster.state());
+        var before = nodeStates.picture(LargeCluster.nodeId(0));
         List<Change> changes = List.of(
                 new Change.PutTask(cluster.task(services - 1, 3, 1, IN)),
                 new Change.RemoveTask(cluster.task(services - 1, 3, 0, IN).key()));
-        var state = pictures.state();
-        var after = pictures.next(
-                        state.with(changes).restoredAs(state.revision().next(), Instant.EPOCH), changes)
+        var state = nodeStates.state();
+        var after = nodeStates
+                .next(state.with(changes).restoredAs(state.revision().next(), Instant.EPOCH), changes)
                 .picture(LargeCluster.nodeId(0));
         var clients = NodeClients.NONE.next(before);
         return AllocatedBytes.of(() -> follow(after, clients));
     }
 
-    private static void follow(NodePicture picture, NodeClients clients) {
-        assertThat(new NodeDnsDirectory(picture, clients.next(picture)).client(Inet.of(LargeCluster.underlay(0))))
+    private static void follow(NodePicture nodeState, NodeClients clients) {
+        assertThat(new NodeDnsDirectory(nodeState, clients.next(nodeState)).client(Inet.of(LargeCluster.underlay(0))))
                 .isEmpty();
-        var served = new ServedPorts(LocalPortFilter.of(picture)).rules(Set.of(), true, Forwarding.ALL);
-        assertThat(new FirewallRuleBuilder(picture, clients.next(picture).hosts())
+        var served = new ServedPorts(LocalPortFilter.of(nodeState)).rules(Set.of(), true, Forwarding.ALL);
+        assertThat(new FirewallRuleBuilder(nodeState, clients.next(nodeState).hosts())
                         .with(Immutable.sorted(List.<GuestNetwork>of()), 0, served, Forwarding.ALL)
                         .bridges())
                 .hasSize(1);

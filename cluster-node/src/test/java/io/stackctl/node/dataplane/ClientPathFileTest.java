@@ -10,12 +10,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ClientPathFileTest {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     /** The saved choice applies even if the host's firewall has changed since. */
     @Test
     void whatWasDecidedOnceStaysUntilTheOperatorChangesIt() throws IOException {
-        var file = folder.resolve("agent/published-ports");
+        var file = directory.resolve("agent/published-ports");
         var first = new ClientPathFile(file).get();
         assertThat(new ClientPathFile(file).get()).isEqualTo(first);
         for (var path : ClientPath.values()) {

@@ -44,7 +44,7 @@ class Ipv6NamesTest {
     }
 
     private static Transit transit(boolean here) {
-        var ways = Map.of(
+        var paths = Map.of(
                 address("198.19.0.1"), "192.0.2.1",
                 address("198.19.0.2"), "192.0.2.2",
                 address("198.19.0.3"), "192.0.2.3");
@@ -54,7 +54,7 @@ class Ipv6NamesTest {
                 4789,
                 Transit.USUAL_PREFIX,
                 new TransitNodes(
-                        Immutable.sorted(ways),
+                        Immutable.sorted(paths),
                         Collections.emptySortedSet(),
                         Immutable.emptyMap(),
                         Immutable.sorted(ipv6)));
@@ -92,7 +92,7 @@ class Ipv6NamesTest {
                 .with(address("10.1.0.101"), addresses("10.1.0.3"))
                 .with(address("10.1.0.102"), List.of());
         var own = task("here").on("shop", "10.1.0.1").build();
-        var picture = new NodePicture(
+        var nodeState = new NodePicture(
                 new Revision(1),
                 new NodeId("node-1"),
                 Immutable.sorted(Map.of(own.key(), own)),
@@ -102,7 +102,7 @@ class Ipv6NamesTest {
                 Immutable.sorted(Map.of(SHOP, endpoints)),
                 Optional.of(transit(here)),
                 Immutable.sorted(Map.of(SHOP, services)));
-        return new NodeDnsDirectory(picture, NodeClients.NONE.next(picture));
+        return new NodeDnsDirectory(nodeState, NodeClients.NONE.next(nodeState));
     }
 
     private static String ipv6(NodeDnsDirectory names, String name) {
@@ -121,8 +121,8 @@ class Ipv6NamesTest {
         "idle,      fd00:7:0:0:0:0:a01:66",
         "old,       ''"
     })
-    void aNameAnswersWhatCanBeReached(String name, String answer) {
-        assertThat(ipv6(names(true, "fd00:7::/64"), name)).isEqualTo(answer);
+    void aNameResolvesToWhatCanBeReached(String name, String response) {
+        assertThat(ipv6(names(true, "fd00:7::/64"), name)).isEqualTo(response);
         assertThat(ipv6(names(false, "fd00:7::/64"), name))
                 .as("without IPv6 on this node")
                 .isEmpty();

@@ -18,11 +18,11 @@ class MacOverridesTest {
     private static final String MAC = "0e:00:00:00:00:01";
     private static final List<TaskInterface> OLD = List.of(new TaskInterface("old", ADDRESS, MAC));
 
-    private final List<Map<Ipv4Address, String>> told = new ArrayList<>();
-    private final MacOverrides hardware = new MacOverrides(told::add);
+    private final List<Map<Ipv4Address, String>> reported = new ArrayList<>();
+    private final MacOverrides hardware = new MacOverrides(reported::add);
 
     private static NodePicture with(String task) {
-        return NodeStateBuilder.picture(new NodeId("node-1"), 1)
+        return NodeStateBuilder.nodeState(new NodeId("node-1"), 1)
                 .with(AssignmentBuilder.task(task).on("shop", "10.1.0.2"))
                 .build();
     }
@@ -30,17 +30,17 @@ class MacOverridesTest {
     @Test
     void framesGoToAnOldTaskOnlyWhileTheAddressIsItsOwn() {
         hardware.seen(List.of(), OLD);
-        hardware.follow(with("old"));
-        assertThat(told).containsExactly(Map.of(ADDRESS, MAC));
-        hardware.follow(with("new"));
-        assertThat(told.getLast()).isEmpty();
+        hardware.update(with("old"));
+        assertThat(reported).containsExactly(Map.of(ADDRESS, MAC));
+        hardware.update(with("new"));
+        assertThat(reported.getLast()).isEmpty();
         hardware.seen(List.of(), OLD);
-        assertThat(told.getLast()).as("after a late report from the engine").isEmpty();
+        assertThat(reported.getLast()).as("after a late report from the engine").isEmpty();
     }
 
     @Test
-    void whatTheDaemonBeforeHasLeftStaysUntilTheEngineHasAnswered() {
-        hardware.follow(with("old"));
-        assertThat(told).isEmpty();
+    void whatTheDaemonBeforeHasLeftStaysUntilTheEngineHasResponded() {
+        hardware.update(with("old"));
+        assertThat(reported).isEmpty();
     }
 }

@@ -48,8 +48,8 @@ final class NodeNetworkTest {
         loops.close();
     }
 
-    private static NodeStateBuilder picture() {
-        return NodeStateBuilder.picture(new NodeId("node-1"), 1);
+    private static NodeStateBuilder nodeState() {
+        return NodeStateBuilder.nodeState(new NodeId("node-1"), 1);
     }
 
     private List<Integer> served() {
@@ -64,7 +64,7 @@ final class NodeNetworkTest {
     @Test
     void aPortIsServedByTheNodesWhoseTasksServeIt() throws IOException {
         int own = FreePorts.next();
-        network.follow(picture()
+        network.apply(nodeState()
                 .with(HERE)
                 .serving(own, HERE, ELSEWHERE)
                 .serving(FreePorts.next(), OTHER_SERVICE)
@@ -72,24 +72,24 @@ final class NodeNetworkTest {
         assertThat(served()).containsExactly(own);
 
         // A rolling update removes the local task, so clients must now try the other node.
-        network.follow(picture().with(HERE).serving(own, ELSEWHERE).build());
+        network.apply(nodeState().with(HERE).serving(own, ELSEWHERE).build());
         assertThat(served()).isEmpty();
     }
 
     @Test
-    void aPortThatNobodyServesIsHeldWhereTasksOfTheServiceAre() throws IOException {
+    void aPortThatNothingServesIsHeldWhereTasksOfTheServiceAre() throws IOException {
         int port = FreePorts.next();
-        network.follow(picture().with(HERE).publishing(HERE, port).build());
+        network.apply(nodeState().with(HERE).publishing(HERE, port).build());
         assertThat(served()).containsExactly(port);
 
-        network.follow(picture().publishing(HERE, port).build());
+        network.apply(nodeState().publishing(HERE, port).build());
         assertThat(served()).isEmpty();
     }
 
     @Test
-    void aPortThatLeadsToOtherNodesTooGoesToTheTaskHereAlone() {
+    void aPortThatRoutesToOtherNodesTooGoesToTheTaskHereAlone() {
         var own = LocalPortFilter.of(
-                picture().with(HERE).serving(80, HERE, ELSEWHERE).build());
+                nodeState().with(HERE).serving(80, HERE, ELSEWHERE).build());
         assertThat(own.frontends())
                 .singleElement()
                 .satisfies(frontend -> assertThat(frontend.backends())
@@ -98,15 +98,15 @@ final class NodeNetworkTest {
     }
 
     @Test
-    void aNameLeadsToTheTasksHereAndOneWithoutAnyStaysANameOfOurs() {
-        assertThat(addresses(picture().with(HERE).named("shop", "web", HERE, ELSEWHERE)))
+    void aNameResolvesToTheTasksHereAndOneWithoutAnyStaysANameOfOurs() {
+        assertThat(addresses(nodeState().with(HERE).named("shop", "web", HERE, ELSEWHERE)))
                 .containsExactly(InetAddress.ofLiteral("10.1.0.2"));
-        assertThat(addresses(picture().with(HERE).named("shop", "web", ELSEWHERE)))
+        assertThat(addresses(nodeState().with(HERE).named("shop", "web", ELSEWHERE)))
                 .isEmpty();
     }
 
-    private static List<InetAddress> addresses(NodeStateBuilder picture) {
-        var built = picture.build();
+    private static List<InetAddress> addresses(NodeStateBuilder nodeState) {
+        var built = nodeState.build();
         return new NodeDnsDirectory(built, NodeClients.NONE.next(built))
                 .addresses("shop", "web", Optional.empty(), Optional.empty())
                 .orElseThrow();

@@ -27,7 +27,7 @@ class RemovedAddressesTest {
     }
 
     /** {@code tasks} maps each task address to the address of its node. */
-    static NodePicture picture(Map<String, String> tasks, String... down) {
+    static NodePicture nodeState(Map<String, String> tasks, String... down) {
         var endpoints = Table.<Ipv4Address, String>empty();
         for (var task : new TreeMap<>(tasks).entrySet()) {
             endpoints = endpoints.with(address(task.getKey()), task.getValue());
@@ -53,32 +53,32 @@ class RemovedAddressesTest {
     }
 
     @Test
-    void aTaskThatHasEndedAnswersNoMore() {
-        var before = picture(Map.of("10.0.0.2", HERE, "10.0.0.3", THERE));
-        assertThat(RemovedAddresses.between(before, picture(Map.of("10.0.0.2", HERE))))
+    void aTaskThatHasEndedRespondsNoMore() {
+        var before = nodeState(Map.of("10.0.0.2", HERE, "10.0.0.3", THERE));
+        assertThat(RemovedAddresses.between(before, nodeState(Map.of("10.0.0.2", HERE))))
                 .containsExactly(address("10.0.0.3"));
         assertThat(RemovedAddresses.between(before, before)).isEmpty();
     }
 
     @Test
-    void anAddressThatAnotherTaskHasNowDoesNotAnswerForTheFirst() {
-        assertThat(RemovedAddresses.between(picture(Map.of("10.0.0.2", HERE)), picture(Map.of("10.0.0.2", THERE))))
+    void anAddressThatAnotherTaskHasNowDoesNotServeTheFirst() {
+        assertThat(RemovedAddresses.between(nodeState(Map.of("10.0.0.2", HERE)), nodeState(Map.of("10.0.0.2", THERE))))
                 .containsExactly(address("10.0.0.2"));
     }
 
     @Test
-    void anAddressIsGivenAnewWhenAnotherTaskHasItThanBefore() {
-        var before = picture(Map.of("10.0.1.5", THERE, "10.0.1.6", THERE, "10.0.1.7", THERE));
-        var after = picture(Map.of("10.0.1.5", THERE, "10.0.1.6", HERE, "10.0.1.8", HERE));
+    void anAddressIsGivenAgainWhenAnotherTaskHasItThanBefore() {
+        var before = nodeState(Map.of("10.0.1.5", THERE, "10.0.1.6", THERE, "10.0.1.7", THERE));
+        var after = nodeState(Map.of("10.0.1.5", THERE, "10.0.1.6", HERE, "10.0.1.8", HERE));
         assertThat(Stream.of("10.0.1.5", "10.0.1.6", "10.0.1.7", "10.0.1.8", "fd00::a00:105", "fd00::a00:108"))
-                .filteredOn(address -> RemovedAddresses.isGivenAnew(before, after, InetAddress.ofLiteral(address)))
+                .filteredOn(address -> RemovedAddresses.isReassigned(before, after, InetAddress.ofLiteral(address)))
                 .containsExactly("10.0.1.6", "10.0.1.8", "fd00::a00:108");
     }
 
     @Test
-    void aMachineThatIsGoneAnswersNoMoreNorDoItsTasks() {
-        var tasks = picture(Map.of("10.0.0.2", HERE, "10.0.0.3", THERE));
-        assertThat(RemovedAddresses.behind(tasks, List.of(address("198.19.0.2"))))
+    void aHostThatIsGoneRespondsNoMoreNorDoItsTasks() {
+        var tasks = nodeState(Map.of("10.0.0.2", HERE, "10.0.0.3", THERE));
+        assertThat(RemovedAddresses.addressesOfNodes(tasks, List.of(address("198.19.0.2"))))
                 .containsExactly(address("10.0.0.3"), address("198.19.0.2"));
     }
 }

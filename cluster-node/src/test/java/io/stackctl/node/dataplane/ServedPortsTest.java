@@ -21,16 +21,16 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class ServedPortsTest {
-    private static NodeStateBuilder picture() {
-        return NodeStateBuilder.picture(new NodeId("node-1"), 1);
+    private static NodeStateBuilder nodeState() {
+        return NodeStateBuilder.nodeState(new NodeId("node-1"), 1);
     }
 
-    private static PortRules rules(NodePicture picture, boolean held, boolean direct) {
-        return rules(picture, held, direct, Forwarding.ALL);
+    private static PortRules rules(NodePicture nodeState, boolean held, boolean direct) {
+        return rules(nodeState, held, direct, Forwarding.ALL);
     }
 
-    private static PortRules rules(NodePicture picture, boolean held, boolean direct, Forwarding forwarding) {
-        var ports = new ServedPorts(picture);
+    private static PortRules rules(NodePicture nodeState, boolean held, boolean direct, Forwarding forwarding) {
+        var ports = new ServedPorts(nodeState);
         var all = Set.<PublishedPort>copyOf(
                 ports.frontends().stream().map(frontend -> frontend.port()).toList());
         return ports.rules(held ? all : Set.of(), direct, forwarding).getFirst();
@@ -38,29 +38,29 @@ class ServedPortsTest {
 
     /** The engine sets a container's default route through its first non-internal network, in name order. */
     @Test
-    void clientsAreLedToTheAddressByWhichTheTaskAnswersThem() {
+    void clientsAreRoutedToTheAddressByWhichTheTaskResponds() {
         var web =
                 task("web").on("a-inside", "10.3.0.2").on("c-front", "10.1.0.2").on("b-back", "10.2.0.2");
-        var picture = picture()
+        var nodeState = nodeState()
                 .network("a-inside", "10.3.0.0/24", true)
                 .network("b-back", "10.2.0.0/24")
                 .network("c-front", "10.1.0.0/24")
                 .with(web)
                 .serving(80, web)
                 .build();
-        assertThat(rules(picture, true, true).asked())
+        assertThat(rules(nodeState, true, true).destinations())
                 .extracting(Target::address)
                 .hasToString("[10.2.0.2]");
     }
 
     @Test
-    void aPortThatSomebodyElseHasIsLeftToThem() {
+    void aPortThatAnotherOwnerHasIsLeftToThem() {
         var web = task("web").on("front", "10.1.0.2");
-        var picture = picture().with(web).serving(80, web).build();
-        assertThat(rules(picture, false, true).asked()).isEmpty();
+        var nodeState = nodeState().with(web).serving(80, web).build();
+        assertThat(rules(nodeState, false, true).destinations()).isEmpty();
         // Traffic that other nodes forward arrives at a different address, so it does not conflict with the local
         // program.
-        assertThat(rules(picture, false, true).passed()).hasSize(1);
+        assertThat(rules(nodeState, false, true).passed()).hasSize(1);
     }
 
     /** The forwarding node may learn much later that the last local task is gone. */
@@ -68,7 +68,7 @@ class ServedPortsTest {
     void whatOthersPassOnGoesToAnotherNodeOnceNoTaskIsLeftHere() {
         var web = task("web").on("front", "10.1.0.2");
         var node = Ipv4Address.parse("198.19.0.2").orElseThrow();
-        var without = picture().publishing(web, 80).build();
+        var without = nodeState().publishing(web, 80).build();
         var elsewhere = new Frontend.Backend(
                 web.build().key(), web.build().addresses().getFirst().address(), 80, Optional.of(node));
         var frontends = List.of(without.frontends().getFirst().with(List.of(elsewhere)));
@@ -80,52 +80,53 @@ class ServedPortsTest {
     @Test
     void aNodeThatFiltersLeavesClientsToTheProxy() {
         var web = task("web").on("front", "10.1.0.2");
-        var picture = picture().with(web).serving(80, web).build();
-        assertThat(rules(picture, true, false).asked()).isEmpty();
-        assertThat(rules(picture, true, true).asked()).hasSize(1);
+        var nodeState = nodeState().with(web).serving(80, web).build();
+        assertThat(rules(nodeState, true, false).destinations()).isEmpty();
+        assertThat(rules(nodeState, true, true).destinations()).hasSize(1);
     }
 
     /** All clients connect to the daemon's socket. Other nodes use this node's transit address. */
     @Test
     void anEngineThatLetsNothingPassLeavesEverythingToTheProxy() {
         var web = task("web").on("front", "10.1.0.2");
-        var picture = picture().with(web).serving(80, web).joined("198.19.0.1").build();
-        var rules = rules(picture, true, true, Forwarding.NONE);
-        assertThat(rules.asked()).isEmpty();
+        var nodeState =
+                nodeState().with(web).serving(80, web).joined("198.19.0.1").build();
+        var rules = rules(nodeState, true, true, Forwarding.NONE);
+        assertThat(rules.destinations()).isEmpty();
         assertThat(rules.passed()).hasToString("[198.19.0.1 . 80]");
         // Another program owns the port, so cluster traffic must not be sent to it.
-        assertThat(rules(picture, false, true, Forwarding.NONE).passed()).isEmpty();
+        assertThat(rules(nodeState, false, true, Forwarding.NONE).passed()).isEmpty();
     }
 
     @Test
     void anEngineThatLetsMarkedPacketsPassStillClosesInternalNetworks() {
         var web = task("web").on("front", "10.1.0.2");
         var db = task("db").on("inside", "10.3.0.2");
-        var networks = picture()
+        var networks = nodeState()
                 .network("front", "10.1.0.0/24")
                 .network("inside", "10.3.0.0/24", true)
                 .joined("198.19.0.1")
                 .with(web)
                 .with(db);
         assertThat(rules(networks.serving(80, web).build(), true, true, Forwarding.MARKED)
-                        .asked())
+                        .destinations())
                 .hasToString("[10.1.0.2 . 80]");
-        var inside = picture()
+        var inside = nodeState()
                 .network("inside", "10.3.0.0/24", true)
                 .joined("198.19.0.1")
                 .with(db)
                 .serving(80, db)
                 .build();
-        assertThat(rules(inside, true, true, Forwarding.MARKED).asked()).isEmpty();
+        assertThat(rules(inside, true, true, Forwarding.MARKED).destinations()).isEmpty();
         assertThat(rules(inside, true, true, Forwarding.MARKED).passed()).hasToString("[198.19.0.1 . 80]");
     }
 
     /** A forwarding node has already sent the client's address, so its connection can go to the task unchanged. */
     @Test
-    void aPortWhoseTasksAreToldTheClientsAddressIsServedByTheProxy() {
+    void aPortWhoseTasksReceiveTheClientsAddressIsServedByTheProxy() {
         var web = task("web").on("front", "10.1.0.2");
-        var picture = picture().with(web).serving(80, web).build();
-        var port = picture.frontends().getFirst();
+        var nodeState = nodeState().with(web).serving(80, web).build();
+        var port = nodeState.frontends().getFirst();
         var telling = new Frontend(
                 port.port(),
                 port.protocol(),
@@ -138,26 +139,27 @@ class ServedPortsTest {
                 port.park(),
                 true,
                 port.alsoHeld());
-        var told = picture.with(picture.zones(), List.of(telling));
-        assertThat(rules(told, true, true).asked()).isEmpty();
-        assertThat(rules(told, true, true).passed())
-                .isEqualTo(rules(picture, true, true).passed())
+        var reported = nodeState.with(nodeState.zones(), List.of(telling));
+        assertThat(rules(reported, true, true).destinations()).isEmpty();
+        assertThat(rules(reported, true, true).passed())
+                .isEqualTo(rules(nodeState, true, true).passed())
                 .isNotEmpty();
-        assertThat(new ServedPorts(told).frontends().getFirst().proxyProtocol()).isTrue();
+        assertThat(new ServedPorts(reported).frontends().getFirst().proxyProtocol())
+                .isTrue();
     }
 
     @Test
-    void connectionsAreHeldAsLongAsThePortSaysButNotForever() {
+    void connectionsAreHeldAsLongAsThePortSpecifiesButNotForever() {
         var web = task("web").on("front", "10.1.0.2");
-        var silent = picture().with(web).publishing(web, 80).build();
+        var silent = nodeState().with(web).publishing(web, 80).build();
         assertThat(held(silent, Optional.empty())).isEmpty();
         assertThat(held(silent, Optional.of(Duration.ofSeconds(30)))).contains(Duration.ofSeconds(30));
         assertThat(held(silent, Optional.of(Duration.ofDays(1)))).contains(PortSpec.LONGEST_PARK);
     }
 
-    private static Optional<Duration> held(NodePicture picture, Optional<Duration> park) {
-        var port = picture.frontends().getFirst();
-        var told = new Frontend(
+    private static Optional<Duration> held(NodePicture nodeState, Optional<Duration> park) {
+        var port = nodeState.frontends().getFirst();
+        var reported = new Frontend(
                 port.port(),
                 port.protocol(),
                 port.hostAddress(),
@@ -169,19 +171,19 @@ class ServedPortsTest {
                 park,
                 false,
                 port.alsoHeld());
-        return new ServedPorts(picture.with(picture.zones(), List.of(told)))
+        return new ServedPorts(nodeState.with(nodeState.zones(), List.of(reported)))
                 .frontends()
                 .getFirst()
                 .hold();
     }
 
     @Test
-    void whatContainersSayToTheServiceItselfIsHeldByTheSocketOfItsPort() {
+    void whatContainersSendToTheServiceItselfIsHeldByTheSocketOfItsPort() {
         var web = task("web").on("front", "10.1.0.2");
-        var picture = picture().with(web).publishing(web, 8000).build();
-        var port = picture.frontends().getFirst();
+        var nodeState = nodeState().with(web).publishing(web, 8000).build();
+        var port = nodeState.frontends().getFirst();
         var service = Ipv4Address.parse("10.1.0.100").orElseThrow();
-        var told = new Frontend(
+        var reported = new Frontend(
                 port.port(),
                 port.protocol(),
                 port.hostAddress(),
@@ -193,7 +195,7 @@ class ServedPortsTest {
                 Optional.of(Duration.ofSeconds(30)),
                 false,
                 Optional.of(new Frontend.ServicePort(List.of(service), 80)));
-        var holding = picture.with(picture.zones(), List.of(told));
+        var holding = nodeState.with(nodeState.zones(), List.of(reported));
         assertThat(rules(holding, true, true).waiting()).containsExactly(new Target(service, 80));
         assertThat(rules(holding, false, true).waiting())
                 .as("another program owns the socket")
@@ -203,27 +205,27 @@ class ServedPortsTest {
     @Test
     void aPortWithoutAServingTaskIsLeftToTheSocketWhichHoldsConnectionsForAWhile() {
         var web = task("web").on("front", "10.1.0.2");
-        var picture = picture().with(web).publishing(web, 80).build();
-        assertThat(rules(picture, true, true).asked()).isEmpty();
+        var nodeState = nodeState().with(web).publishing(web, 80).build();
+        assertThat(rules(nodeState, true, true).destinations()).isEmpty();
     }
 
     @Test
     void theEnginesNameOfANetworkCountsAndIpv6BeforeThat() {
-        assertThat(ledTo(new GatewayRank(false, false, "a1"))).isEqualTo("[10.1.0.2 . 80]");
-        assertThat(ledTo(new GatewayRank(false, false, "traefik-public"))).isEqualTo("[10.2.0.2 . 80]");
-        assertThat(ledTo(new GatewayRank(false, true, "traefik-public"))).isEqualTo("[10.1.0.2 . 80]");
+        assertThat(routedTo(new GatewayRank(false, false, "a1"))).isEqualTo("[10.1.0.2 . 80]");
+        assertThat(routedTo(new GatewayRank(false, false, "traefik-public"))).isEqualTo("[10.2.0.2 . 80]");
+        assertThat(routedTo(new GatewayRank(false, true, "traefik-public"))).isEqualTo("[10.1.0.2 . 80]");
     }
 
-    private static String ledTo(GatewayRank ofFirst) {
+    private static String routedTo(GatewayRank ofFirst) {
         var web = task("web").on("a1", "10.1.0.2").on("b2", "10.2.0.2");
-        var picture = picture()
+        var nodeState = nodeState()
                 .network("a1", "10.1.0.0/24")
                 .network("b2", "10.2.0.0/24")
                 .with(web)
                 .serving(80, web)
                 .build();
         var ports = new ServedPorts(
-                picture, id -> Optional.of(ofFirst).filter(_ -> id.value().equals("a1")));
+                nodeState, id -> Optional.of(ofFirst).filter(_ -> id.value().equals("a1")));
         return ports.rules(Set.of(), true, Forwarding.ALL).getFirst().passed().toString();
     }
 }

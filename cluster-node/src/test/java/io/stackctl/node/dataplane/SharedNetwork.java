@@ -41,8 +41,8 @@ final class SharedNetwork {
     static final NetworkId NETWORK = LargeCluster.networkId(0);
     static final String NAME = "stack0";
 
-    private Pictures pictures = Pictures.of(new LargeCluster(2, 1, 0, 0, 0).state());
-    private NodePicture picture = pictures.picture(LargeCluster.nodeId(0));
+    private Pictures nodeStates = Pictures.of(new LargeCluster(2, 1, 0, 0, 0).state());
+    private NodePicture nodeState = nodeStates.picture(LargeCluster.nodeId(0));
     private NodeClients clients = NodeClients.NONE;
     private int tasks;
 
@@ -88,7 +88,7 @@ final class SharedNetwork {
 
     /** Creates the service with a virtual IP. */
     Service create(ServiceSpec spec) {
-        int index = pictures.state().services().size();
+        int index = nodeStates.state().services().size();
         var vip = Ipv4Address.parse("10.1.255." + (index + 1)).orElseThrow();
         var service = new Service(
                 LargeCluster.serviceId(index),
@@ -143,25 +143,25 @@ final class SharedNetwork {
     }
 
     void commit(Change... changes) {
-        var state = pictures.state().with(List.of(changes));
-        pictures = pictures.next(state, List.of(changes));
-        picture = pictures.picture(LargeCluster.nodeId(0));
-        assertThat(picture)
+        var state = nodeStates.state().with(List.of(changes));
+        nodeStates = nodeStates.next(state, List.of(changes));
+        nodeState = nodeStates.picture(LargeCluster.nodeId(0));
+        assertThat(nodeState)
                 .as("updated incrementally")
                 .isEqualTo(Pictures.of(state).picture(LargeCluster.nodeId(0)));
-        clients = clients.next(picture);
+        clients = clients.next(nodeState);
     }
 
     Node node(int index) {
-        return pictures.state().nodes().get(LargeCluster.nodeId(index)).orElseThrow();
+        return nodeStates.state().nodes().get(LargeCluster.nodeId(index)).orElseThrow();
     }
 
     void useLogFormat(int format) {
-        commit(new Change.PutSettings(pictures.state().settings().withFormat(format)));
+        commit(new Change.PutSettings(nodeStates.state().settings().withFormat(format)));
     }
 
     NodeDnsDirectory names() {
-        return new NodeDnsDirectory(picture, clients);
+        return new NodeDnsDirectory(nodeState, clients);
     }
 
     /** What a task on the first node gets for a name; empty if the name is unknown. */
@@ -181,6 +181,9 @@ final class SharedNetwork {
     }
 
     List<StartingTasks<Ipv4Address>> startingRoutes() {
-        return new StartingRoutes(picture, clients.hosts()).on(NETWORK).values().toList();
+        return new StartingRoutes(nodeState, clients.hosts())
+                .on(NETWORK)
+                .values()
+                .toList();
     }
 }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 class StartingPeersTest {
     private final SharedNetwork network = new SharedNetwork();
     private final Task ofStack = network.put(healthy(network.start(network.create(spec("shop_client", "")), 1, 0)));
-    private final Task stranger = network.put(healthy(network.start(network.create(spec("blog_client", "")), 1, 0)));
+    private final Task unknown = network.put(healthy(network.start(network.create(spec("blog_client", "")), 1, 0)));
     private final ServiceSpec spec = spec("shop_db", "db-{{.Task.Slot}}");
     private final Service db = network.create(spec);
     private final Task first = network.start(db, 1, 0);
@@ -34,8 +34,8 @@ class StartingPeersTest {
     void whileNoneIsHealthyOnlyTheStackResolvesThem() {
         assertThat(network.resolve(ofStack, "tasks.db")).contains(List.of(address(first), address(second)));
         assertThat(network.resolve(ofStack, "db-2")).contains(List.of(address(second)));
-        assertThat(network.resolve(stranger, "tasks.db")).contains(List.of());
-        assertThat(network.resolve(stranger, "db-2")).contains(List.of());
+        assertThat(network.resolve(unknown, "tasks.db")).contains(List.of());
+        assertThat(network.resolve(unknown, "db-2")).contains(List.of());
     }
 
     @Test
@@ -45,7 +45,7 @@ class StartingPeersTest {
         assertThat(network.resolve(first, "tasks.db")).contains(List.of(address(first), address(second)));
         assertThat(network.resolve(first, "tasks.shop_db")).contains(List.of(address(first), address(second)));
         assertThat(network.resolve(ofStack, "tasks.db")).contains(List.of(address(second)));
-        assertThat(network.resolve(stranger, "tasks.db")).contains(List.of(address(second)));
+        assertThat(network.resolve(unknown, "tasks.db")).contains(List.of(address(second)));
     }
 
     @Test
@@ -73,7 +73,7 @@ class StartingPeersTest {
     @Test
     void anotherStackThatReusesAPeersAddressIsNotRouted() {
         network.put(ofStack.reporting(Status.of(Phase.FAILED, Instant.EPOCH, "")));
-        network.put(stranger.addressed(ofStack.addresses()));
+        network.put(unknown.addressed(ofStack.addresses()));
 
         assertThat(network.startingRoutes())
                 .flatExtracting(StartingTasks::clients)

@@ -140,14 +140,14 @@ class TaskNamesTest {
         var ended = network.put(client.reporting(Status.of(Phase.FAILED, Instant.EPOCH, "")));
         var next = network.put(
                 network.start(network.create(spec("blog_db", "")), 1, 0).addressed(client.addresses()));
-        var asking = Inet.of(address(next));
+        var requesting = Inet.of(address(next));
 
         network.put(ended.wanting(Desired.SHUTDOWN));
-        assertThat(network.names().client(asking).flatMap(DnsTable.Client::task))
+        assertThat(network.names().client(requesting).flatMap(DnsTable.Client::task))
                 .contains(next.key());
 
         network.commit(new Change.RemoveTask(ended.key()));
-        assertThat(network.names().client(asking).flatMap(DnsTable.Client::task))
+        assertThat(network.names().client(requesting).flatMap(DnsTable.Client::task))
                 .contains(next.key());
     }
 

@@ -13,12 +13,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 class DockerRuntimeCloseTest {
     @TempDir
-    Path folder;
+    Path directory;
 
     @Test
     void aCallThatTheEndOfTheDaemonOvertakesFailsAsWhenTheEngineIsGone() {
         var runtime = new DockerRuntime(
-                URI.create("unix://" + folder.resolve("docker.sock")),
+                URI.create("unix://" + directory.resolve("docker.sock")),
                 new Owner(new ClusterId("cluster-1"), new NodeId("node-1")));
         runtime.close();
 

@@ -42,7 +42,7 @@ class FileOwnersTest {
     }
 
     @Test
-    void anEngineThatDoesNotSayWhoItsRootIsRefusesTheFiles() {
+    void anEngineThatDoesNotReportWhoItsRootIsRefusesTheFiles() {
         assertThatThrownBy(() -> read(REMAPPED.formatted("/var/lib/docker"))).hasMessageContaining("userns_mode: host");
     }
 

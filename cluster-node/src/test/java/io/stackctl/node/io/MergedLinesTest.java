@@ -39,7 +39,7 @@ class MergedLinesTest {
     }
 
     @Test
-    void withoutPatienceALineWaitsForASourceThatSaysNothing() throws InterruptedException {
+    void withoutATimeoutALineWaitsForASourceThatReportsNothing() throws InterruptedException {
         var merged = new MergedLines(10, Optional.empty());
         int one = merged.open();
         int silent = merged.open();
@@ -50,7 +50,7 @@ class MergedLinesTest {
     }
 
     @Test
-    void whoeverFollowsIsNotHeldUpByASilentSource() throws InterruptedException {
+    void aClientThatFollowsIsNotHeldUpByASilentSource() throws InterruptedException {
         var merged = new MergedLines(10, Optional.of(Duration.ofMillis(5)));
         int one = merged.open();
         merged.open();
@@ -78,7 +78,7 @@ class MergedLinesTest {
     }
 
     @Test
-    void noSourceWaitsWhenNobodyReadsAnyMore() throws InterruptedException {
+    void noSourceWaitsWhenNothingReadsAnyMore() throws InterruptedException {
         var merged = new MergedLines(1, Optional.empty());
         int source = merged.open();
         merged.put(source, line(1));

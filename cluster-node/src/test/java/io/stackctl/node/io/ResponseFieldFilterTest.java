@@ -23,17 +23,17 @@ class ResponseFieldFilterTest {
         @Override
         public void listServices(ListServicesRequest request, StreamObserver<ListServicesReply> to) {
             var spec = SpecBuilder.service("web").build();
-            var learnt =
+            var learned =
                     spec.withPlacement(spec.placement().withImagePlatforms(List.of(new Platform("linux", "arm64"))));
             to.onNext(ListServicesReply.newBuilder()
-                    .addServices(ServiceStateMessage.newBuilder().setSpec(SpecCodec.toMessage(learnt)))
+                    .addServices(ServiceStateMessage.newBuilder().setSpec(SpecCodec.toMessage(learned)))
                     .build());
             to.onCompleted();
         }
     }
 
     @Test
-    void whoDoesNotSayWhatItKnowsGetsWhatToolsKnewAtFirst() throws Exception {
+    void aClientThatDoesNotReportWhatItKnowsGetsWhatClientsKnewAtFirst() throws Exception {
         var name = UUID.randomUUID().toString();
         var server = InProcessServerBuilder.forName(name)
                 .intercept(new ResponseFieldFilter())
@@ -44,7 +44,8 @@ class ResponseFieldFilterTest {
         try {
             var old = ControlGrpc.newBlockingStub((io.grpc.Channel) channel);
             assertThat(platforms(old)).isZero();
-            assertThat(platforms(old.withInterceptors(ReaderFormat.told()))).isEqualTo(1);
+            assertThat(platforms(old.withInterceptors(ReaderFormat.announcer())))
+                    .isEqualTo(1);
         } finally {
             channel.shutdownNow();
             server.shutdownNow();

@@ -38,7 +38,7 @@ class ClusterInitTest {
     }
 
     @Test
-    void noTaskHistoryIsAWishAsWell() throws Exception {
+    void noTaskHistoryIsAValidSetting() throws Exception {
         assertThat(read(InitClusterRequest.newBuilder()).taskHistory()).isEqualTo(5);
         assertThat(read(InitClusterRequest.newBuilder().setTaskHistory(0)).taskHistory())
                 .isZero();
@@ -51,7 +51,7 @@ class ClusterInitTest {
         "'', 8, true, 10.0.0.0/8",
         "10.20.0.0/16, 0, true, 10.20.0.0/16"
     })
-    void networksKeepClearOfThoseThatADockerSwarmOnTheMachineMakesLater(
+    void networksKeepClearOfThoseThatADockerSwarmOnTheHostCreatesLater(
             String pool, int prefix, boolean besideSwarm, String taken) throws Exception {
         var request = InitClusterRequest.newBuilder().setPoolPrefix(prefix);
         if (!pool.isEmpty()) {
@@ -62,8 +62,8 @@ class ClusterInitTest {
 
     @ParameterizedTest
     @CsvSource({"'', 0, 24", "'', 8, 8", "10.20.0.0/16, 0, 24", "10.20.0.0/16, 16, 16", "10.20.0.0/16, 29, 29"})
-    void networksAreCutOutOfPoolsAsAsked(String pool, int asked, int cut) throws Exception {
-        assertThat(prefix(pool, asked)).isEqualTo(cut);
+    void networksAreCutOutOfPoolsAsRequested(String pool, int requested, int cut) throws Exception {
+        assertThat(prefix(pool, requested)).isEqualTo(cut);
     }
 
     @ParameterizedTest
@@ -75,8 +75,8 @@ class ClusterInitTest {
                 "10.20.0.0/16 | 30 | leaves no room for containers: the maximum is 29",
                 "10.20.0.0/16 | -1 | leaves no room for containers: the maximum is 29",
             })
-    void aLengthThatFitsNoPoolIsRefused(String pool, int asked, String reason) {
-        assertThatThrownBy(() -> prefix(pool, asked)).hasMessageContaining(reason);
+    void aLengthThatFitsNoPoolIsRefused(String pool, int requested, String reason) {
+        assertThatThrownBy(() -> prefix(pool, requested)).hasMessageContaining(reason);
     }
 
     @Test
@@ -95,12 +95,12 @@ class ClusterInitTest {
         "10.0.0.0/8, 198.18.0.0/15, 172.16.0.0/16",
         "172.16.0.0/12, 198.18.0.0/15, 198.19.0.0/16"
     })
-    void aRangeThatNobodyNamedIsAFreeOneAndNeverRefused(String pool, String route, String range) throws Exception {
-        var machine = HostNetworks.of(List.of(), Subnet.parse(route).stream().toList());
+    void aRangeThatNoUserNamedIsAFreeOneAndNeverRefused(String pool, String route, String range) throws Exception {
+        var host = HostNetworks.of(List.of(), Subnet.parse(route).stream().toList());
         assertThat(ClusterInit.dataPathRange(
                         InitClusterRequest.getDefaultInstance(),
                         Subnet.parse(pool).stream().toList(),
-                        machine))
+                        host))
                 .hasToString(range);
     }
 }

@@ -18,8 +18,8 @@ class DockerApiAddressTest {
     }
 
     @Test
-    void noPortIsOpenUnlessItIsAskedFor() {
-        assertThat(valid().tools()).isEmpty();
+    void noPortIsOpenUnlessItIsRequested() {
+        assertThat(valid().dockerApi()).isEmpty();
     }
 
     @ParameterizedTest
@@ -30,12 +30,12 @@ class DockerApiAddressTest {
         "[::1]:9000, 0:0:0:0:0:0:0:1, 9000"
     })
     void anAddressAndAPortAreRead(String given, String host, int port) {
-        var tools = valid("--docker-listen", given, "--docker-name=m1.example.com,203.0.113.7")
-                .tools()
+        var context = valid("--docker-listen", given, "--docker-name=m1.example.com,203.0.113.7")
+                .dockerApi()
                 .orElseThrow();
-        assertThat(tools.listen().getAddress().getHostAddress()).isEqualTo(host);
-        assertThat(tools.listen().getPort()).isEqualTo(port);
-        assertThat(tools.names()).containsExactly("m1.example.com", "203.0.113.7");
+        assertThat(context.listen().getAddress().getHostAddress()).isEqualTo(host);
+        assertThat(context.listen().getPort()).isEqualTo(port);
+        assertThat(context.names()).containsExactly("m1.example.com", "203.0.113.7");
     }
 
     @ParameterizedTest

@@ -9,9 +9,9 @@ import io.grpc.stub.StreamObserver;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.node.agent.link.ManagerChannels;
 import io.stackctl.wire.proto.AgentsGrpc;
-import io.stackctl.wire.proto.NodeWayMessage;
+import io.stackctl.wire.proto.NodePathMessage;
 import io.stackctl.wire.proto.ProbeNodesReply;
-import io.stackctl.wire.proto.ProbeOwnWaysRequest;
+import io.stackctl.wire.proto.ProbeOwnPathsRequest;
 import io.stackctl.wire.proto.ProbedNodeMessage;
 import java.util.List;
 import java.util.Optional;
@@ -22,42 +22,42 @@ import org.junit.jupiter.api.Test;
 class JoinConnectivityCheckTest {
     private static final String SELF = "new";
 
-    private final AtomicInteger asked = new AtomicInteger();
+    private final AtomicInteger requested = new AtomicInteger();
 
     @Test
-    void theWarningNamesEachMachineToOrFromWhichPacketsAreLost() throws Exception {
+    void theWarningNamesEachHostToOrFromWhichPacketsAreLost() throws Exception {
         var reply = reply(
-                way("a", SELF).setDatagrams(false),
-                way(SELF, "b").setPasses(1350),
-                way(SELF, "c").setStreamProblem("no answer"),
-                way(SELF, "d"),
-                way(SELF, "e").setTunnel(false).setDatagrams(false));
+                path("a", SELF).setDatagrams(false),
+                path(SELF, "b").setPasses(1350),
+                path(SELF, "c").setStreamProblem("no answer"),
+                path(SELF, "d"),
+                path(SELF, "e").setTunnel(false).setDatagrams(false));
 
         assertThat(warning(true, reply).orElseThrow())
                 .contains("between this node and host-a, host-b, host-c. Open UDP port 7789 ", "--data-path-addr");
     }
 
     @Test
-    void othersThatHearOfTheMachineLateAreNoReasonToWarn() throws Exception {
-        assertThat(warning(true, reply(), reply(way(SELF, "a").setDatagrams(false)), reply(way(SELF, "a"))))
+    void othersThatLearnOfTheHostLateAreNoReasonToWarn() throws Exception {
+        assertThat(warning(true, reply(), reply(path(SELF, "a").setDatagrams(false)), reply(path(SELF, "a"))))
                 .isEmpty();
-        assertThat(asked).hasValue(3);
+        assertThat(requested).hasValue(3);
     }
 
     @Test
-    void anOlderManagerIsAskedOnce() throws Exception {
+    void anOlderManagerIsQueriedOnce() throws Exception {
         assertThat(warning(true)).isEmpty();
-        assertThat(asked).hasValue(1);
+        assertThat(requested).hasValue(1);
     }
 
     @Test
-    void nobodyIsAskedWhereNoTunnelLeadsAnywhere() throws Exception {
-        assertThat(warning(false, reply(way(SELF, "a").setDatagrams(false)))).isEmpty();
-        assertThat(asked).hasValue(0);
+    void nothingIsQueriedWhereNoTunnelRoutesAnywhere() throws Exception {
+        assertThat(warning(false, reply(path(SELF, "a").setDatagrams(false)))).isEmpty();
+        assertThat(requested).hasValue(0);
     }
 
-    private static NodeWayMessage.Builder way(String from, String to) {
-        return NodeWayMessage.newBuilder()
+    private static NodePathMessage.Builder path(String from, String to) {
+        return NodePathMessage.newBuilder()
                 .setFrom(from)
                 .setTo(to)
                 .setTunnel(true)
@@ -66,12 +66,12 @@ class JoinConnectivityCheckTest {
                 .setPasses(1450);
     }
 
-    private static ProbeNodesReply reply(NodeWayMessage.Builder... ways) {
+    private static ProbeNodesReply reply(NodePathMessage.Builder... paths) {
         var reply = ProbeNodesReply.newBuilder().setPort(7789);
         for (var node : List.of(SELF, "e", "d", "c", "b", "a")) {
             reply.addNodes(ProbedNodeMessage.newBuilder().setNodeId(node).setHostname("host-" + node));
         }
-        List.of(ways).forEach(reply::addWays);
+        List.of(paths).forEach(reply::addPaths);
         return reply.build();
     }
 
@@ -82,13 +82,13 @@ class JoinConnectivityCheckTest {
     private Optional<String> warning(boolean others, ProbeNodesReply... replies) throws Exception {
         var manager = new AgentsGrpc.AgentsImplBase() {
             @Override
-            public void probeOwnWays(ProbeOwnWaysRequest request, StreamObserver<ProbeNodesReply> answer) {
-                int turn = asked.getAndIncrement();
+            public void probeOwnWays(ProbeOwnPathsRequest request, StreamObserver<ProbeNodesReply> response) {
+                int turn = requested.getAndIncrement();
                 if (replies.length == 0) {
-                    answer.onError(Status.UNIMPLEMENTED.asException());
+                    response.onError(Status.UNIMPLEMENTED.asException());
                 } else {
-                    answer.onNext(replies[Math.min(turn, replies.length - 1)]);
-                    answer.onCompleted();
+                    response.onNext(replies[Math.min(turn, replies.length - 1)]);
+                    response.onCompleted();
                 }
             }
         };

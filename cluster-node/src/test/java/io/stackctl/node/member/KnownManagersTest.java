@@ -20,7 +20,7 @@ import io.stackctl.node.trust.NodePort;
 import io.stackctl.node.trust.PeerAddress;
 import io.stackctl.node.trust.SigningRequest;
 import io.stackctl.node.trust.TrustException;
-import io.stackctl.wire.proto.Standing;
+import io.stackctl.wire.proto.MembershipUpdate;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -42,7 +42,7 @@ class KnownManagersTest {
     private static final Duration LIMIT = Duration.ofSeconds(20);
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final EventLoops loops = EventLoops.start(1);
     private ServerSocket other;
@@ -67,7 +67,7 @@ class KnownManagersTest {
      * Asserts that the channel connects to the other manager. A connection that sends data is the channel; one that
      * does not is only a probe.
      */
-    private void assertLeadsThere(Channel channel) throws IOException {
+    private void assertRoutesThere(Channel channel) throws IOException {
         var _ = ((ManagedChannel) channel).getState(true);
         boolean spoke = false;
         while (!spoke) {
@@ -102,8 +102,8 @@ class KnownManagersTest {
     }
 
     private KnownManagers known(Optional<ManagedChannel> home) throws IOException {
-        var managers = new KnownManagers(folder.resolve("managers"), () -> Optional.of(dialer()), home, _ -> {});
-        managers.told(Standing.newBuilder()
+        var managers = new KnownManagers(directory.resolve("managers"), () -> Optional.of(dialer()), home, _ -> {});
+        managers.membershipReceived(MembershipUpdate.newBuilder()
                 .setAddress(OWN.toString())
                 .addAllManagers(List.of(OWN.toString(), address()))
                 .build());
@@ -116,13 +116,13 @@ class KnownManagersTest {
 
     /** During cluster initialization there is briefly no leader, and no other manager is known. */
     @Test
-    void whatEndsWithTheManagerOnThisMachineIsSaidToItAlone() throws Exception {
+    void whatEndsWithTheManagerOnThisHostIsSentToItAlone() throws Exception {
         var home = channel();
         try (var managers = new KnownManagers(
-                folder.resolve("managers"), () -> Optional.of(dialer()), Optional.of(home), _ -> {})) {
+                directory.resolve("managers"), () -> Optional.of(dialer()), Optional.of(home), _ -> {})) {
             managers.failed(Optional.empty());
             assertThat(managers.current()).isSameAs(home);
-            managers.told(Standing.newBuilder()
+            managers.membershipReceived(MembershipUpdate.newBuilder()
                     .setAddress(OWN.toString())
                     .addAllManagers(List.of(OWN.toString(), address()))
                     .build());
@@ -135,14 +135,14 @@ class KnownManagersTest {
      * it.
      */
     @Test
-    void whereTheManagerOnThisMachineKnowsNoLeaderAnotherIsAskedAndThenItAgain() throws Exception {
+    void whereTheManagerOnThisHostKnowsNoLeaderAnotherIsQueriedAndThenItAgain() throws Exception {
         var home = channel();
         try (var managers = known(Optional.of(home))) {
             assertThat(managers.current()).isSameAs(home);
             assertThat(managers.elsewhere()).isEmpty();
 
             managers.failed(Optional.empty());
-            assertLeadsThere(managers.current());
+            assertRoutesThere(managers.current());
             assertThat(managers.elsewhere()).isPresent();
 
             managers.failed(Optional.empty());
@@ -151,11 +151,11 @@ class KnownManagersTest {
     }
 
     @Test
-    void aLeaderThatIsNamedIsAskedNext() throws Exception {
+    void aLeaderThatIsNamedIsQueriedNext() throws Exception {
         try (var managers = known(Optional.of(channel()))) {
             var _ = managers.current();
             managers.failed(Optional.of(address()));
-            assertLeadsThere(managers.current());
+            assertRoutesThere(managers.current());
         }
     }
 
@@ -165,7 +165,8 @@ class KnownManagersTest {
         var dialer = Optional.of(new Dialer(loops, credentials));
         var listen = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         try (var follower = NodePort.open(listen, loops, credentials, () -> ClusterState.EMPTY, Instant::now);
-                var managers = new KnownManagers(folder.resolve("managers"), () -> dialer, Optional.empty(), _ -> {})) {
+                var managers =
+                        new KnownManagers(directory.resolve("managers"), () -> dialer, Optional.empty(), _ -> {})) {
             var named = Optional.of("127.0.0.1:" + follower.port());
             managers.failed(named);
             var first = (ManagedChannel) managers.current();
@@ -175,9 +176,9 @@ class KnownManagersTest {
             assertThat(managers.current()).isSameAs(first);
 
             managers.declined(Optional.of(address()));
-            assertLeadsThere(managers.current());
+            assertRoutesThere(managers.current());
             assertThat(first.isShutdown()).isFalse();
-            managers.told(Standing.getDefaultInstance());
+            managers.membershipReceived(MembershipUpdate.getDefaultInstance());
             assertThat(first.isShutdown()).isTrue();
         }
     }
@@ -197,14 +198,14 @@ class KnownManagersTest {
 
     /** Dialing them in turn takes so long that the remaining manager would mark the node down. */
     @Test
-    void managersThatAreAwayAreNotAskedWhileOneIsThere() throws Exception {
+    void managersThatAreUnreachableAreNotQueriedWhileOneIsThere() throws Exception {
         try (var managers = known(Optional.empty())) {
-            managers.told(Standing.newBuilder()
+            managers.membershipReceived(MembershipUpdate.newBuilder()
                     .setAddress(OWN.toString())
                     .addAllManagers(List.of("127.0.0.1:1", address(), "127.0.0.1:2"))
                     .build());
             for (int session = 0; session < 5; session++) {
-                assertLeadsThere(managers.current());
+                assertRoutesThere(managers.current());
                 managers.failed(Optional.empty());
             }
         }
@@ -212,10 +213,11 @@ class KnownManagersTest {
 
     @Test
     void aFailedWriteKeepsTheSavedListAndIsRepeated() throws IOException {
-        var file = folder.resolve("managers");
+        var file = directory.resolve("managers");
         try (var managers = known(Optional.empty())) {
-            var obstacle = Files.createDirectories(folder.resolve("managers.new/obstacle"));
-            managers.told(Standing.newBuilder().addManagers(address()).build());
+            var obstacle = Files.createDirectories(directory.resolve("managers.new/obstacle"));
+            managers.membershipReceived(
+                    MembershipUpdate.newBuilder().addManagers(address()).build());
             assertThat(Files.readAllLines(file)).containsExactly(OWN.toString(), address());
 
             Files.delete(obstacle);

@@ -24,7 +24,7 @@ class LeaveWarningTest {
                 "5 | 1 | " + DEMOTE,
                 "5 | 2 | Removing this node leaves 2 managers out of 5. Without a Raft quorum"
             })
-    void aManagerThatWantsToLeaveHearsWhatTheSwarmWouldLose(int managers, int silent, String expected) {
+    void aManagerThatWantsToLeaveLearnsWhatTheSwarmWouldLose(int managers, int silent, String expected) {
         var nodes = ListNodesReply.newBuilder().setSelf("m0");
         nodes.addNodes(NodeMessage.newBuilder().setRole(NodeRoleMessage.NODE_ROLE_WORKER));
         for (int number = 0; number < managers; number++) {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class MembershipRepliesTest {
     @Test
-    void managersThatAreGoneAreNamedByTheirHostAndMoreWhereMachinesShareOne() {
+    void managersThatAreGoneAreNamedByTheirHostAndMoreWhereHostsShareOne() {
         var stayed = ClusterState.EMPTY.with(new Change.PutNode(node("a", "vm")));
         var dropped = List.of(node("b", "vm"), node("c", "mars"));
         assertThat(MembershipReplies.names(dropped, stayed)).containsExactly("vm (b at b:2377)", "mars");

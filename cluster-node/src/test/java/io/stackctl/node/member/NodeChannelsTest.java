@@ -29,7 +29,7 @@ class NodeChannelsTest {
     private static final NodeId OTHER = new NodeId("other");
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private NodeChannels channels(EventLoops loops, NodeCredentials own, Optional<String> byState) throws IOException {
         var here = new PeerAddress("127.0.0.1", 2377);
@@ -37,7 +37,7 @@ class NodeChannelsTest {
                 new NodeIdentity(CLUSTER, SELF, 1, here, here),
                 () -> Optional.of(new Dialer(loops, own)),
                 _ -> byState,
-                folder.resolve("data").resolve("peers"));
+                directory.resolve("data").resolve("peers"));
     }
 
     private NodeChannels channels(Supplier<Optional<String>> byState) throws IOException {
@@ -45,7 +45,7 @@ class NodeChannelsTest {
                 new NodeIdentity(CLUSTER, SELF, 1, new PeerAddress("0.0.0.0", 2377), new PeerAddress("", 2377)),
                 Optional::empty,
                 _ -> byState.get(),
-                folder.resolve("peers"));
+                directory.resolve("peers"));
     }
 
     /** The state still has this manager's address from before it moved, and only the other managers can update it. */
@@ -56,17 +56,17 @@ class NodeChannelsTest {
         }
         try (var other = channels(() -> Optional.of("192.0.2.3:2377"))) {
             var caller = new Caller.Member(OTHER, Node.Role.MANAGER, "192.0.2.33");
-            Context.current().withValue(Caller.KEY, caller).run(() -> other.heardFrom(OTHER, ":2377"));
+            Context.current().withValue(Caller.KEY, caller).run(() -> other.recordAddress(OTHER, ":2377"));
             assertThat(other.address(OTHER)).contains("192.0.2.33:2377");
         }
     }
 
     @Test
-    void ofWhatAManagerSaidAndWhatTheStateSaysTheNewerCounts() throws Exception {
+    void ofWhatAManagerReportedAndWhatTheStateSpecifiesTheNewerCounts() throws Exception {
         var state = new AtomicReference<>(Optional.of("192.0.2.1:2377"));
         try (var channels = channels(state::get)) {
             assertThat(channels.address(OTHER)).contains("192.0.2.1:2377");
-            channels.heardFrom(OTHER, "192.0.2.2:2377");
+            channels.recordAddress(OTHER, "192.0.2.2:2377");
             assertThat(channels.address(OTHER)).contains("192.0.2.2:2377");
             state.set(Optional.of("192.0.2.3:2377"));
             assertThat(channels.address(OTHER)).contains("192.0.2.3:2377");

@@ -13,7 +13,7 @@ class NodeConfigTest {
     }
 
     @Test
-    void metricsAreServedOnlyWhereTheyAreAskedFor() {
+    void metricsAreServedOnlyWhereTheyAreRequested() {
         assertThat(parse())
                 .isInstanceOfSatisfying(
                         Parsed.Valid.class,

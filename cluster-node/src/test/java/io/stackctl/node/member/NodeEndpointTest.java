@@ -15,8 +15,8 @@ import io.stackctl.node.trust.PeerAddress;
 import io.stackctl.node.trust.SigningRequest;
 import io.stackctl.node.trust.Subject;
 import io.stackctl.node.trust.TrustException;
+import io.stackctl.wire.proto.MembershipUpdate;
 import io.stackctl.wire.proto.NodeRoleMessage;
-import io.stackctl.wire.proto.Standing;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -36,7 +36,7 @@ class NodeEndpointTest {
     private static final NodeId NODE = new NodeId("n1");
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     private final Authority authority = Authority.create(Instant.now());
     private final String root = authority.trust(Trust.CERTIFICATE_LIFE).root();
@@ -48,19 +48,19 @@ class NodeEndpointTest {
     }
 
     /** Creates the endpoint of a former manager that is about to learn its current role. */
-    private NodeEndpoint endpoint(EventLoops loops, Subject now, Standing said) throws TrustException {
+    private NodeEndpoint endpoint(EventLoops loops, Subject now, MembershipUpdate output) throws TrustException {
         var request = SigningRequest.create();
         var before = request.certified(issue(request.encoded(), new Subject(NODE, Node.Role.MANAGER, 1, CLUSTER)));
         var anywhere = new PeerAddress("127.0.0.1", 0);
         var certificate = new OwnCertificate(loops, Optional.of(NodeCredentials.of(before, root)));
-        certificate.told(said);
+        certificate.membershipReceived(output);
         return new NodeEndpoint(
                 new NodeIdentity(CLUSTER, NODE, 1, anywhere, anywhere),
                 loops,
-                new CertificateFiles(folder),
+                new CertificateFiles(directory),
                 certificate,
                 Optional.empty(),
-                asked -> issue(asked, now),
+                requested -> issue(requested, now),
                 new CertificateKeeper.Listener() {
                     @Override
                     public void renewed(NodeCertificate certificate) {
@@ -76,13 +76,14 @@ class NodeEndpointTest {
 
     @ParameterizedTest
     @CsvSource({"WORKER, 1", "MANAGER, 2"})
-    void whatBecameOfANodeWhileItWasAwayIsHeardHoweverEarlyItIsSaid(Node.Role role, int incarnation) throws Exception {
+    void whatBecameOfANodeWhileItWasUnreachableIsReceivedHoweverEarlyItIsReported(Node.Role role, int incarnation)
+            throws Exception {
         var now = new Subject(NODE, role, incarnation, CLUSTER);
         try (var loops = EventLoops.start(1);
                 var endpoint = endpoint(
                         loops,
                         now,
-                        Standing.newBuilder()
+                        MembershipUpdate.newBuilder()
                                 .setRole(NodeRoleMessage.valueOf("NODE_ROLE_" + role))
                                 .setIncarnation(incarnation)
                                 .build())) {
@@ -93,12 +94,12 @@ class NodeEndpointTest {
 
     /** Otherwise a root certificate rotation would wait for the node forever. */
     @Test
-    void aNodeTellsOfItsRootWhenItWasAskedBeforeItsDoorOpened() throws Exception {
+    void aNodeReportsItsRootWhenItWasQueriedBeforeItsListenerOpened() throws Exception {
         try (var loops = EventLoops.start(1);
                 var endpoint = endpoint(
                         loops,
                         new Subject(NODE, Node.Role.MANAGER, 1, CLUSTER),
-                        Standing.newBuilder()
+                        MembershipUpdate.newBuilder()
                                 .setRole(NodeRoleMessage.NODE_ROLE_MANAGER)
                                 .setIncarnation(1)
                                 .setRoot(root)

@@ -35,7 +35,7 @@ class NodeMoveTest {
         "0.0.0.0:2377,   192.0.2.1:9000, '',             0.0.0.0:4000,   0.0.0.0:4000,   192.0.2.1:9000",
         "0.0.0.0:2377,   192.0.2.1:2377, '',             '',             0.0.0.0:2377,   192.0.2.1:2377"
     })
-    void aNodeGoesWhereItIsTold(
+    void aNodeGoesWhereItIsSent(
             String listen, String address, String advertise, String listenNext, String listens, String reached)
             throws Exception {
         var request = MoveNodeRequest.newBuilder()

@@ -10,7 +10,7 @@ class MetricsAddressTest {
     }
 
     @Test
-    void withoutAHostItIsThisMachineAlone() {
+    void withoutAHostItIsThisHostAlone() {
         assertThat(read("9323")).isEqualTo("127.0.0.1:9323");
         assertThat(read(":9323")).isEqualTo("127.0.0.1:9323");
     }

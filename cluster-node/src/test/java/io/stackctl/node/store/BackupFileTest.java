@@ -33,7 +33,7 @@ class BackupFileTest {
             new BackupLabel.Counts(3, 2, 5, 4, 1));
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private static ClusterState anyState() {
         var records = RandomRecords.any(new Random(3));
@@ -49,7 +49,7 @@ class BackupFileTest {
     private Path written(ClusterState state) throws Exception {
         var bytes = new ByteArrayOutputStream();
         BackupFile.write(bytes, state, LABEL, PASSPHRASE, ROUNDS);
-        return Files.write(folder.resolve("backup"), bytes.toByteArray());
+        return Files.write(directory.resolve("backup"), bytes.toByteArray());
     }
 
     private static String text(Path file) throws Exception {
@@ -69,7 +69,7 @@ class BackupFileTest {
     }
 
     @Test
-    void itsFirstLinesTellAnOperatorWhatItIs() throws Exception {
+    void itsFirstLinesShowAnOperatorWhatItIs() throws Exception {
         assertThat(text(written(ClusterState.EMPTY)).lines().limit(7))
                 .containsExactly(
                         "stackctl backup 1",
@@ -82,7 +82,7 @@ class BackupFileTest {
     }
 
     @Test
-    void anotherPassphraseIsToldFromADamagedFile() throws Exception {
+    void anotherPassphraseIsDistinguishedFromADamagedFile() throws Exception {
         var file = written(ClusterState.EMPTY);
         assertThatThrownBy(() -> BackupFile.read(file, new Passphrase("another passphrase")))
                 .isInstanceOf(StoreException.class)
@@ -120,7 +120,7 @@ class BackupFileTest {
     }
 
     @Test
-    void aNewerLayoutAndANewerFormatAskForAnUpgrade() throws Exception {
+    void aNewerLayoutAndANewerFormatNeedAnUpgrade() throws Exception {
         var layout = written(ClusterState.EMPTY);
         replace(layout, "stackctl backup 1\n", "stackctl backup 2\n");
         assertThatThrownBy(() -> BackupFile.read(layout, PASSPHRASE)).hasMessageContaining("upgrade this node");
@@ -136,7 +136,7 @@ class BackupFileTest {
     @Test
     void somethingElseIsNoBackup() throws Exception {
         for (var content : new String[] {"", "\n\n", "services:\n  web:\n\n", "x".repeat(10_000)}) {
-            var file = Files.writeString(folder.resolve("other"), content);
+            var file = Files.writeString(directory.resolve("other"), content);
             assertThatThrownBy(() -> BackupFile.read(file, PASSPHRASE))
                     .hasMessageContaining("the file is not a stackctl cluster backup");
         }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class CheckedLogStorageTest {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     /** Every heartbeat reads the last entry. */
     @Test
@@ -23,10 +23,10 @@ class CheckedLogStorageTest {
         var written = new LogEntry(EntryType.ENTRY_TYPE_DATA);
         written.setId(new LogId(7, 3));
         written.setData(ByteBuffer.allocate(7 << 20));
-        var trouble = new FatalErrors(new Recorder());
-        var encryption = new LogEncryption(new DataCipher(new byte[DataCipher.KEY_BYTES]), trouble);
+        var problem = new FatalErrors(new Recorder());
+        var encryption = new LogEncryption(new DataCipher(new byte[DataCipher.KEY_BYTES]), problem);
         var log = new CheckedLogStorage(
-                writeOnly(), encryption, trouble, new DiskSpace(folder), () -> {}, new VoterHistory());
+                writeOnly(), encryption, problem, new DiskSpace(directory), () -> {}, new VoterHistory());
         assertThat(log.appendEntry(written)).isTrue();
         assertThat(log.getEntry(7)).isSameAs(written);
     }

@@ -42,7 +42,7 @@ class ClientFaultsTest {
     private static final Duration BETWEEN = Duration.ofMillis(1_500);
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final History history = new History();
     private final AtomicBoolean over = new AtomicBoolean();
@@ -55,9 +55,9 @@ class ClientFaultsTest {
 
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
-    void whatClientsAskOfAnyManagerIsOneHistoryWhateverFails(long seed) throws Exception {
+    void whatClientsRequestOfAnyManagerIsOneHistoryWhateverFails(long seed) throws Exception {
         var random = new Random(seed);
-        try (var group = new RaftGroup(folder, 3, new SnapshotRule(50, Long.MAX_VALUE));
+        try (var group = new RaftGroup(directory, 3, new SnapshotRule(50, Long.MAX_VALUE));
                 var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             group.govern();
             for (int number = 0; number < CLIENTS; number++) {
@@ -79,7 +79,7 @@ class ClientFaultsTest {
                 over.set(true);
             }
             for (var client : running) {
-                client.get(RaftGroup.PATIENCE.toSeconds(), TimeUnit.SECONDS);
+                client.get(RaftGroup.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
             }
             checkHistory(group, seed);
         }

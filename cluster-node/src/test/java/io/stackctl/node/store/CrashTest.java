@@ -19,7 +19,7 @@ class CrashTest {
     private static final int SNAPSHOT_EVERY = 7;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void whateverWasAcknowledgedIsThereAfterEveryKill() throws Exception {
@@ -28,7 +28,7 @@ class CrashTest {
         long acknowledged = 0;
         int written = 0;
         for (int kill = 1; kill <= KILLS; kill++) {
-            var writer = Writer.start(folder.resolve("raft"), SNAPSHOT_EVERY, RaftStore.Sync.ALL, true);
+            var writer = Writer.start(directory.resolve("raft"), SNAPSHOT_EVERY, RaftStore.Sync.ALL, true);
             // One in four processes is killed during startup, the others after some writes, at any point of the next
             // write.
             boolean early = random.nextInt(4) == 0;
@@ -37,7 +37,7 @@ class CrashTest {
             }
             LockSupport.parkNanos((early ? random.nextInt(900) : random.nextInt(30)) * 1_000_000L);
             writer.kill();
-            assertThat(writer.complaint()).as("kill %d, seed %d", kill, seed).isEmpty();
+            assertThat(writer.problem()).as("kill %d, seed %d", kill, seed).isEmpty();
             if (!writer.lines().isEmpty()) {
                 assertThat(Long.parseLong(writer.lines().getFirst().substring("found ".length())))
                         .as("kill %d, seed %d", kill, seed)
@@ -46,7 +46,7 @@ class CrashTest {
             written += Math.max(0, writer.lines().size() - 1);
             acknowledged = Math.max(acknowledged, writer.acknowledged());
         }
-        var last = Writer.start(folder.resolve("raft"), SNAPSHOT_EVERY, RaftStore.Sync.ALL, false);
+        var last = Writer.start(directory.resolve("raft"), SNAPSHOT_EVERY, RaftStore.Sync.ALL, false);
         assertThat(last.awaitFirstLine()).as("seed %d", seed).startsWith("found ");
         assertThat(last.acknowledged()).as("seed %d", seed).isGreaterThanOrEqualTo(acknowledged);
         last.kill();

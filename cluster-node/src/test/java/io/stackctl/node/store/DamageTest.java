@@ -31,7 +31,7 @@ class DamageTest {
     private static final List<String> HARMLESS = List.of("LOG", "LOCK", "lock");
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private Peer self() {
         return new Peer(new NodeId("damaged"), 1);
@@ -77,7 +77,7 @@ class DamageTest {
         var outcomes = new ArrayList<String>();
         for (var file : files(raft)) {
             for (int flip = 0; flip < FLIPS; flip++) {
-                var copy = folder.resolve("copy" + NODES.incrementAndGet());
+                var copy = directory.resolve("copy" + NODES.incrementAndGet());
                 copy(raft, copy);
                 var target = copy.resolve(raft.relativize(file).toString());
                 var bytes = Files.readAllBytes(target);
@@ -92,14 +92,14 @@ class DamageTest {
     }
 
     @Test
-    void aDamagedLogIsToldOrHarmless() throws Exception {
-        var raft = folder.resolve("raft");
+    void aDamagedLogIsReportedOrHarmless() throws Exception {
+        var raft = directory.resolve("raft");
         flipEverywhere(raft, write(raft, 60, SnapshotRule.NORMAL));
     }
 
     @Test
-    void aDamagedSnapshotIsToldOrHarmless() throws Exception {
-        var raft = folder.resolve("raft");
+    void aDamagedSnapshotIsReportedOrHarmless() throws Exception {
+        var raft = directory.resolve("raft");
         flipEverywhere(raft, write(raft, 60, new SnapshotRule(10, Long.MAX_VALUE)));
     }
 

@@ -16,34 +16,34 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("store")
 class DeposedLeaderTest {
     @TempDir
-    Path folder;
+    Path directory;
 
     @Test
     void aLeaderThatDoesNotKnowThatItWasDeposedRenewsNoLeases() throws Exception {
-        try (var group = new RaftGroup(folder, 3, SnapshotRule.NORMAL)) {
+        try (var group = new RaftGroup(directory, 3, SnapshotRule.NORMAL)) {
             var leader = group.awaitLeader();
             try (var worker = new StaleLeaderSession(leader)) {
                 worker.beat(1);
                 Await.until(
                         "an acknowledged heartbeat",
-                        RaftGroup.PATIENCE,
+                        RaftGroup.TIMEOUT,
                         () -> worker.acknowledged().contains(1L));
 
                 group.isolate(leader);
                 Await.until(
                         "another manager is the leader",
-                        RaftGroup.PATIENCE,
+                        RaftGroup.TIMEOUT,
                         () -> group.members().stream()
                                 .anyMatch(other ->
                                         !other.equals(leader) && other.leads().isPresent()));
                 worker.beat(2);
 
-                assertThat(leader.quorum().confirmLead(LeaderLimits.FRESH_ANSWER))
+                assertThat(leader.quorum().confirmLead(LeaderLimits.READ_INDEX_TIMEOUT))
                         .isFalse();
                 // Once two more heartbeats arrive, any earlier message has arrived too.
                 int seen = worker.signsOfLife();
                 Await.until(
-                        "two heartbeats from the manager", RaftGroup.PATIENCE, () -> worker.signsOfLife() >= seen + 2);
+                        "two heartbeats from the manager", RaftGroup.TIMEOUT, () -> worker.signsOfLife() >= seen + 2);
                 assertThat(worker.acknowledged()).containsExactly(1L);
             }
         }

@@ -13,16 +13,16 @@ import java.util.function.Supplier;
 final class Disk {
     private static final int TRIES = 20;
 
-    private final Path folder;
+    private final Path directory;
     private final ReentrantLock writing = new ReentrantLock();
     private volatile Supplier<Duration> pace = () -> Duration.ZERO;
 
-    Disk(Path folder) {
-        this.folder = folder;
+    Disk(Path directory) {
+        this.directory = directory;
     }
 
-    Path folder() {
-        return folder;
+    Path directory() {
+        return directory;
     }
 
     /** How long each write waits for the disk. */
@@ -64,9 +64,9 @@ final class Disk {
     }
 
     private void copy(Path to) throws IOException {
-        try (var files = Files.walk(folder)) {
+        try (var files = Files.walk(directory)) {
             for (var file : (Iterable<Path>) files::iterator) {
-                Files.copy(file, to.resolve(folder.relativize(file).toString()));
+                Files.copy(file, to.resolve(directory.relativize(file).toString()));
             }
         }
     }

@@ -138,7 +138,7 @@ final class FaultyNetwork implements AutoCloseable {
     }
 
     /** Restores all links to and from a node. */
-    void mend(NodeId node) {
+    void repair(NodeId node) {
         cut.removeIf(link -> link.from.equals(node) || link.to.equals(node));
     }
 
@@ -165,7 +165,7 @@ final class FaultyNetwork implements AutoCloseable {
                 // As with TCP, a stream stalls once one of its messages is lost.
                 private volatile boolean stuck;
 
-                private CompletableFuture<Void> way = CompletableFuture.completedFuture(null);
+                private CompletableFuture<Void> path = CompletableFuture.completedFuture(null);
 
                 private final Map<Long, Integer> unanswered = new ConcurrentHashMap<>();
 
@@ -173,12 +173,12 @@ final class FaultyNetwork implements AutoCloseable {
                 private synchronized void travel(int bytes, Runnable arrival) {
                     var wait = latency.get();
                     var passed = wire.pass(bytes);
-                    if (wait.isZero() && way.isDone() && passed.isDone()) {
+                    if (wait.isZero() && path.isDone() && passed.isDone()) {
                         arrival.run();
                         return;
                     }
                     var later = CompletableFuture.delayedExecutor(wait.toNanos(), TimeUnit.NANOSECONDS, calls);
-                    way = way.thenCombine(passed, (_, _) -> null).thenRunAsync(arrival, later);
+                    path = path.thenCombine(passed, (_, _) -> null).thenRunAsync(arrival, later);
                 }
 
                 @Override

@@ -18,7 +18,7 @@ class FullDiskTest {
     private final Peer self = new Peer(new NodeId("full"), 1);
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private RaftStore store(Path disk, Recorder recorder) {
         return new RaftStore(
@@ -34,7 +34,7 @@ class FullDiskTest {
 
     @Test
     void aFullDiskStopsTheStoreWithTheCauseAndCostsNothingThatWasAcknowledged() throws Exception {
-        try (var mounts = new Mounts(folder)) {
+        try (var mounts = new Mounts(directory)) {
             var disk = mounts.memory("disk", 48);
             var ballast = disk.resolve("ballast");
             Files.write(ballast, new byte[24 << 20]);

@@ -52,7 +52,7 @@ class HistoryTest {
     }
 
     @Test
-    void aWriteThatNobodyKnowsOfMayBeSeenOrNot() {
+    void aWriteWithAnUnknownOutcomeMayBeSeenOrNot() {
         write(1, 2, 1, "a");
         history.doubt("b");
         read(3, 4, 1, "a");

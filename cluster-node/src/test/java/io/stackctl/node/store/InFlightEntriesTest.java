@@ -17,11 +17,11 @@ class InFlightEntriesTest {
     private static final int ENTRY_BYTES = 1_000_000;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void theLeaderSendsItNoMoreThanItTakes() throws Exception {
-        try (var group = new RaftGroup(folder, 3, SnapshotRule.NORMAL)) {
+        try (var group = new RaftGroup(directory, 3, SnapshotRule.NORMAL)) {
             var leader = group.awaitLeader();
             var slow = group.members().stream()
                     .filter(member -> !member.equals(leader))
@@ -42,8 +42,8 @@ class InFlightEntriesTest {
      */
     @Test
     @Timeout(120)
-    void aLargeEntryOnASlowLinkArrivesAndCostsNobodyTheLead() throws Exception {
-        try (var group = new RaftGroup(folder, 3, SnapshotRule.NORMAL)) {
+    void aLargeEntryOnASlowLinkArrivesAndCausesNoLeaderChange() throws Exception {
+        try (var group = new RaftGroup(directory, 3, SnapshotRule.NORMAL)) {
             group.write(5);
             var leader = group.awaitLeader();
             long term = leader.leads().orElseThrow();
@@ -56,7 +56,7 @@ class InFlightEntriesTest {
 
     @Test
     void entriesThatFindNoMemoryAreSentAgain() throws Exception {
-        try (var group = new RaftGroup(folder, 3, SnapshotRule.NORMAL)) {
+        try (var group = new RaftGroup(directory, 3, SnapshotRule.NORMAL)) {
             group.write(5);
             group.network.runOutOfMemory(4);
             group.write(5);

@@ -20,8 +20,8 @@ class JournalTest {
         return manager;
     }
 
-    private static Transaction transaction(long basedOn, RequestId... answers) {
-        return new Transaction(new Revision(basedOn), Instant.EPOCH, "", List.of(answers), List.of());
+    private static Transaction transaction(long basedOn, RequestId... responses) {
+        return new Transaction(new Revision(basedOn), Instant.EPOCH, "", List.of(responses), List.of());
     }
 
     @Test
@@ -37,7 +37,7 @@ class JournalTest {
     }
 
     @Test
-    void managersThatTellTheSameDoNotContradictEachOther() {
+    void managersThatReportTheSameDoNotContradictEachOther() {
         var journal = new Journal(List.of(manager(transaction(1, FIRST)), manager(transaction(1, FIRST))));
         assertThat(journal.contradiction()).isEmpty();
     }

@@ -33,7 +33,7 @@ class KeyRotationTest {
     private final Peer self = new Peer(new NodeId("rotated" + NODES.incrementAndGet()), 1);
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private RaftStore store(Path raft, DataKeys keys, Recorder recorder) {
         var settings = new RaftStore.Settings(
@@ -60,7 +60,7 @@ class KeyRotationTest {
             store.start(recorder);
             recorder.awaitTerm();
             assertThat(store.state()).isEqualTo(left);
-            Await.until("no older key is left", Recorder.PATIENCE, () -> superseded(store));
+            Await.until("no older key is left", Recorder.TIMEOUT, () -> superseded(store));
             assertThat(keys.hasOlder()).isFalse();
         }
         assertThat(recorder.fatal).isEmpty();
@@ -78,8 +78,8 @@ class KeyRotationTest {
     private record Killed(Path raft, Optional<UnlockKey> key, ClusterState left) {}
 
     private Killed killed(RaftStore store, String when, Optional<UnlockKey> key) throws IOException {
-        var copy = folder.resolve(when);
-        copy(folder.resolve("raft"), copy);
+        var copy = directory.resolve(when);
+        copy(directory.resolve("raft"), copy);
         return new Killed(copy, key, store.state());
     }
 
@@ -92,13 +92,13 @@ class KeyRotationTest {
     /** Raft reads the log for a peer's heartbeat, which must not wait for megabytes to be encrypted. */
     @Test
     void theLogIsReadWhileAnEntryIsSealed() throws Exception {
-        var raft = Files.createDirectory(folder.resolve("raft"));
+        var raft = Files.createDirectory(directory.resolve("raft"));
         var keys = DataKeys.in(raft);
         keys.ensure(false);
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             var sealed = keys.seal(1, sealing -> {
                 var read = threads.submit(() -> keys.byId(sealing.id()).orElseThrow());
-                assertThat(read).succeedsWithin(Recorder.PATIENCE).isSameAs(sealing);
+                assertThat(read).succeedsWithin(Recorder.TIMEOUT).isSameAs(sealing);
                 return sealing.id();
             });
             assertThat(sealed).isEqualTo(keys.current().id());
@@ -107,24 +107,24 @@ class KeyRotationTest {
 
     @Test
     void olderKeysGoWhereNothingIsWrittenAnyMore() throws Exception {
-        var keys = DataKeys.in(folder.resolve("raft"));
+        var keys = DataKeys.in(directory.resolve("raft"));
         var recorder = new Recorder();
         var key = Optional.of(UnlockKey.create());
         ClusterState left;
-        try (var store = store(folder.resolve("raft"), keys, recorder)) {
+        try (var store = store(directory.resolve("raft"), keys, recorder)) {
             store.start(recorder);
             write(store, recorder.awaitTerm(), 5);
             assertThat(store.keepState()).isTrue();
             keys.relock(key);
-            Await.until("no older key is left", Recorder.PATIENCE, () -> superseded(store));
+            Await.until("no older key is left", Recorder.TIMEOUT, () -> superseded(store));
             left = store.state();
         }
-        assertStartsAgain(folder.resolve("raft"), key, left);
+        assertStartsAgain(directory.resolve("raft"), key, left);
     }
 
     @Test
     void aStoreThatIsLockedWhileItRunsStartsAgainFromEachStepOfThat() throws Exception {
-        var raft = folder.resolve("raft");
+        var raft = directory.resolve("raft");
         var keys = DataKeys.in(raft);
         var recorder = new Recorder();
         var first = UnlockKey.create();
@@ -142,7 +142,7 @@ class KeyRotationTest {
             kills.add(killed(store, "locked-and-written", Optional.of(first)));
             store.supersedeOlderKeys();
             kills.add(killed(store, "first-snapshot", Optional.of(first)));
-            Await.until("no older key is left", Recorder.PATIENCE, () -> superseded(store));
+            Await.until("no older key is left", Recorder.TIMEOUT, () -> superseded(store));
             kills.add(killed(store, "superseded", Optional.of(first)));
 
             keys.relock(Optional.of(second));
@@ -151,7 +151,7 @@ class KeyRotationTest {
             write(store, term, 5);
             keys.relock(Optional.empty());
             kills.add(killed(store, "open-again", Optional.empty()));
-            Await.until("no older key is left", Recorder.PATIENCE, () -> superseded(store));
+            Await.until("no older key is left", Recorder.TIMEOUT, () -> superseded(store));
             write(store, term, 5);
             kills.add(killed(store, "end", Optional.empty()));
         }
@@ -187,7 +187,7 @@ class KeyRotationTest {
             store.start(recorder);
             write(store, recorder.awaitTerm(), 1);
             keys.relock(Optional.of(key));
-            Await.until("no older key is left", Recorder.PATIENCE, () -> superseded(store));
+            Await.until("no older key is left", Recorder.TIMEOUT, () -> superseded(store));
             return store.state();
         }
     }
@@ -197,7 +197,7 @@ class KeyRotationTest {
      */
     @Test
     void whatIsStillInFrontOfTheLogNeedsNoKey() throws Exception {
-        var raft = folder.resolve("raft");
+        var raft = directory.resolve("raft");
         var key = UnlockKey.create();
         var left = superseded(raft, key);
         leave(raft, 1);
@@ -206,7 +206,7 @@ class KeyRotationTest {
 
     @Test
     void whatIsInTheLogNeedsItsKey() throws Exception {
-        var raft = folder.resolve("raft");
+        var raft = directory.resolve("raft");
         var key = UnlockKey.create();
         superseded(raft, key);
         leave(raft, 1_000);
@@ -224,7 +224,7 @@ class KeyRotationTest {
     @Test
     void aKeyFileThatWasNotMovedInTimeCountsForNothing() throws Exception {
         Killed killed;
-        var raft = folder.resolve("raft");
+        var raft = directory.resolve("raft");
         var keys = DataKeys.in(raft);
         var recorder = new Recorder();
         try (var store = store(raft, keys, recorder)) {
@@ -239,7 +239,7 @@ class KeyRotationTest {
 
     @Test
     void aLockedKeyFileHoldsNoKeyInClear() throws Exception {
-        var raft = folder.resolve("raft");
+        var raft = directory.resolve("raft");
         var keys = DataKeys.in(raft);
         var recorder = new Recorder();
         try (var store = store(raft, keys, recorder)) {
@@ -260,7 +260,7 @@ class KeyRotationTest {
 
     @Test
     void aStoreWhoseKeysAreLockedDoesNotStartWithoutTheKey() throws Exception {
-        var raft = folder.resolve("raft");
+        var raft = directory.resolve("raft");
         var recorder = new Recorder();
         var keys = DataKeys.in(raft);
         try (var store = store(raft, keys, recorder)) {
@@ -278,7 +278,7 @@ class KeyRotationTest {
     @Test
     void theOneKeyOfAnOlderManagerIsRead() throws Exception {
         Killed older;
-        var raft = folder.resolve("raft");
+        var raft = directory.resolve("raft");
         var recorder = new Recorder();
         try (var store = store(raft, DataKeys.in(raft), recorder)) {
             store.start(recorder);
@@ -295,8 +295,8 @@ class KeyRotationTest {
     }
 
     @Test
-    void damageOfTheKeyFileIsToldAndQuotesNoKey() throws Exception {
-        var file = folder.resolve("key");
+    void damageOfTheKeyFileIsReportedAndQuotesNoKey() throws Exception {
+        var file = directory.resolve("key");
         for (var damaged : List.of(
                 "",
                 "abc",
@@ -307,14 +307,14 @@ class KeyRotationTest {
                 "format 2\nlocked no\nkey 00 zz\n",
                 "format 2\nlocked yes\nkey 00\n")) {
             Files.writeString(file, damaged);
-            assertThatThrownBy(() -> DataKeys.in(folder))
+            assertThatThrownBy(() -> DataKeys.in(directory))
                     .as(damaged)
                     .isInstanceOf(StoreException.class)
                     .hasMessageContaining("is damaged")
                     .hasMessageNotContaining("abab");
         }
         Files.writeString(file, "format 3\n");
-        assertThatThrownBy(() -> DataKeys.in(folder)).hasMessageContaining("upgrade this node");
+        assertThatThrownBy(() -> DataKeys.in(directory)).hasMessageContaining("upgrade this node");
     }
 
     @Test

@@ -13,14 +13,14 @@ import org.junit.jupiter.api.Assumptions;
 
 /** Mounts temporary file systems for a test. Requires root, and loop devices for images. */
 final class Mounts implements AutoCloseable {
-    private final Path folder;
+    private final Path directory;
     private final Deque<Path> mounted = new ArrayDeque<>();
 
-    Mounts(Path folder) {
+    Mounts(Path directory) {
         Assumptions.assumeTrue(
                 "root".equals(System.getProperty("user.name")) && Files.exists(Path.of("/dev/loop-control")),
                 "requires root and loop devices to create file systems");
-        this.folder = folder;
+        this.directory = directory;
     }
 
     /** Mounts a tmpfs of the given size. */
@@ -30,7 +30,7 @@ final class Mounts implements AutoCloseable {
 
     /** Creates an image with an empty ext4 file system. */
     Path image(String name, int mebibytes) throws IOException {
-        var image = folder.resolve(name);
+        var image = directory.resolve(name);
         run("truncate", "-s", mebibytes + "M", image.toString());
         run(Commands.path("mkfs.ext4", "e2fsprogs"), "-q", "-F", image.toString());
         return image;
@@ -43,13 +43,13 @@ final class Mounts implements AutoCloseable {
 
     /** Copies the image as it would be after a power failure at this moment. */
     Path copyOf(Path image, String name) throws IOException {
-        var copy = folder.resolve(name);
+        var copy = directory.resolve(name);
         run("cp", "--sparse=always", image.toString(), copy.toString());
         return copy;
     }
 
     private Path mount(String name, String... command) throws IOException {
-        var point = Files.createDirectories(folder.resolve(name));
+        var point = Files.createDirectories(directory.resolve(name));
         var whole = new ArrayList<>(List.of(command));
         whole.add(point.toString());
         run(whole.toArray(String[]::new));

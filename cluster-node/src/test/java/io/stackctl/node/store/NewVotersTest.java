@@ -32,7 +32,7 @@ class NewVotersTest {
     private static final int CONFIG_BYTES = 4_000_000;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private static CompletableFuture<Quorum.Voted> add(RaftGroup.Member leader, Peer voter) {
         var outcome = new CompletableFuture<Quorum.Voted>();
@@ -49,7 +49,7 @@ class NewVotersTest {
     /** Raft allows one membership change at a time and rejects the second. */
     @Test
     void twoAtOnceBothBecomeVoters() throws Exception {
-        try (var group = new RaftGroup(folder, 1, SnapshotRule.NORMAL)) {
+        try (var group = new RaftGroup(directory, 1, SnapshotRule.NORMAL)) {
             group.write(10);
             var leader = group.awaitLeader();
             var second = group.join(group.peer(1, 1));
@@ -67,7 +67,7 @@ class NewVotersTest {
     /** Raft gives up on a new voter that does not catch up. */
     @Test
     void oneThatStartsLaterThanItIsWantedBecomesAVoter() throws Exception {
-        try (var group = new RaftGroup(folder, 1, SnapshotRule.NORMAL)) {
+        try (var group = new RaftGroup(directory, 1, SnapshotRule.NORMAL)) {
             group.write(10);
             var leader = group.awaitLeader();
 
@@ -83,7 +83,7 @@ class NewVotersTest {
      */
     @Test
     void oneVotesOnlyOnceItHasCaughtUp() throws Exception {
-        try (var group = new RaftGroup(folder, 1, SnapshotRule.NORMAL)) {
+        try (var group = new RaftGroup(directory, 1, SnapshotRule.NORMAL)) {
             group.write(100);
             var leader = group.awaitLeader();
             var newcomer = group.join(group.peer(1, 1));
@@ -125,8 +125,8 @@ class NewVotersTest {
     }
 
     @Test
-    void aLargeStateReachesAnEmptyDiskWhileWritesGoOn() throws Exception {
-        try (var group = new RaftGroup(folder, 3, new SnapshotRule(30, Long.MAX_VALUE))) {
+    void aLargeStateReachesAnEmptyDiskWhileWritesContinue() throws Exception {
+        try (var group = new RaftGroup(directory, 3, new SnapshotRule(30, Long.MAX_VALUE))) {
             var random = new Random(1);
             for (int number = 0; number < CONFIGS; number++) {
                 put(group, number, random);
@@ -152,7 +152,7 @@ class NewVotersTest {
                 }
             });
 
-            var back = group.back(lost.peer(), new Disk(folder.resolve("empty")));
+            var back = group.back(lost.peer(), new Disk(directory.resolve("empty")));
             Await.until(
                     "the manager has the state",
                     LIMIT,

@@ -15,18 +15,18 @@ class OldDiskTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void oneOfThreeCatchesUp() throws Exception {
-        try (var group = new RaftGroup(folder, 3, SnapshotRule.NORMAL)) {
+        try (var group = new RaftGroup(directory, 3, SnapshotRule.NORMAL)) {
             group.write(20);
             group.awaitAgreement();
             var old = group.members().stream()
                     .filter(member -> member.leads().isEmpty())
                     .findFirst()
                     .orElseThrow();
-            var copy = old.disk().copied(folder.resolve("copy"));
+            var copy = old.disk().copied(directory.resolve("copy"));
             group.write(20);
             group.stopSilently(old);
             group.write(20);
@@ -46,10 +46,10 @@ class OldDiskTest {
      */
     @Test
     void theFounderWithADiskFromTheTimeBeforeTheOthersGivesUpWhatItDecidedAlone() throws Exception {
-        try (var group = new RaftGroup(folder, 1, SnapshotRule.NORMAL)) {
+        try (var group = new RaftGroup(directory, 1, SnapshotRule.NORMAL)) {
             group.write(10);
             var founder = group.awaitLeader();
-            var copy = founder.disk().copied(folder.resolve("copy"));
+            var copy = founder.disk().copied(directory.resolve("copy"));
             for (int number = 1; number <= 2; number++) {
                 var joined = group.join(group.peer(number, 1));
                 assertThat(founder.quorum().add(joined.peer(), LIMIT)).isEqualTo(new Quorum.Voted.Done());

@@ -19,7 +19,7 @@ class PowerLossTest {
     private static final int LOSSES = Integer.getInteger("store.powerlosses", 4);
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     /** The last write acknowledged before the power failure, and what was found on the copy of the disk. */
     private record Loss(long acknowledged, String found) {
@@ -29,7 +29,7 @@ class PowerLossTest {
     }
 
     private Loss lose(int round, int snapshotEvery, int lines, RaftStore.Sync sync) throws Exception {
-        try (var mounts = new Mounts(folder)) {
+        try (var mounts = new Mounts(directory)) {
             var disk = mounts.image("disk" + round, 96);
             var writer = Writer.start(mounts.image(disk, "running" + round).resolve("raft"), snapshotEvery, sync, true);
             writer.awaitLines(lines);

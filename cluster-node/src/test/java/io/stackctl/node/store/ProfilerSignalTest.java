@@ -8,7 +8,7 @@ class ProfilerSignalTest {
     @Test
     void jraftDoesNotTakeTheSignalOfTheFlightRecorder() throws Exception {
         ProfilerSignal.keep();
-        var handler = ProfilerSignal.handle(ProfilerSignal.nobody());
+        var handler = ProfilerSignal.handle(ProfilerSignal.ignoreHandler());
         ProfilerSignal.handle(handler);
         assertThat(handler.getClass().getName()).doesNotContain("jraft");
     }

@@ -11,27 +11,27 @@ import org.junit.jupiter.api.Test;
 class ProposalTest {
     private static final TransactionDryRun.Passed REHEARSAL =
             (TransactionDryRun.Passed) TransactionDryRun.of(ClusterState.EMPTY, Writes.next(ClusterState.EMPTY));
-    private static final Duration PATIENCE = Duration.ofMillis(1);
+    private static final Duration TIMEOUT = Duration.ofMillis(1);
 
     @Test
-    void aDiskThatHangsForLongTakesTheLeadFromNobody() throws InterruptedException {
+    void aDiskThatHangsForLongCausesNoLeaderChange() throws InterruptedException {
         var proposal = new Proposal(REHEARSAL);
         var applied = new ProposalOutcome.Applied(new Revision(7));
-        var asked = new AtomicInteger();
+        var requested = new AtomicInteger();
 
-        var outcome = proposal.await(PATIENCE, () -> {
-            if (asked.incrementAndGet() == 3) {
+        var outcome = proposal.await(TIMEOUT, () -> {
+            if (requested.incrementAndGet() == 3) {
                 proposal.applied(applied);
             }
             return true;
         });
 
         assertThat(outcome).isEqualTo(applied);
-        assertThat(asked).hasValue(3);
+        assertThat(requested).hasValue(3);
     }
 
     @Test
     void theFateOfAProposalWhoseManagerLostTheLeadIsUnknown() throws InterruptedException {
-        assertThat(new Proposal(REHEARSAL).await(PATIENCE, () -> false)).isInstanceOf(ProposalOutcome.Unknown.class);
+        assertThat(new Proposal(REHEARSAL).await(TIMEOUT, () -> false)).isInstanceOf(ProposalOutcome.Unknown.class);
     }
 }

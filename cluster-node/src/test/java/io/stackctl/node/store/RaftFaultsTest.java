@@ -47,7 +47,7 @@ class RaftFaultsTest {
     private static final Duration BETWEEN = Duration.ofSeconds(4);
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final History history = new History();
     private final Set<RequestId> acknowledged = ConcurrentHashMap.newKeySet();
@@ -61,7 +61,7 @@ class RaftFaultsTest {
     @MethodSource("seeds")
     void whatClientsSeeIsOneHistoryWhateverFails(long seed) throws Exception {
         var random = new Random(seed);
-        try (var group = new RaftGroup(folder, 3, new SnapshotRule(50, Long.MAX_VALUE))) {
+        try (var group = new RaftGroup(directory, 3, new SnapshotRule(50, Long.MAX_VALUE))) {
             var over = new AtomicBoolean();
             var clients = new ArrayList<Thread>();
             for (int number = 0; number < CLIENTS; number++) {

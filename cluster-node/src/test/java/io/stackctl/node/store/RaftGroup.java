@@ -25,7 +25,7 @@ import java.util.function.Function;
 
 /** Several managers in one process, each with its own directory, on a network that can be partitioned. */
 final class RaftGroup implements AutoCloseable {
-    static final Duration PATIENCE = Duration.ofSeconds(60);
+    static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration FRESH = Duration.ofMillis(500);
 
     /** One manager from its start to its stop. */
@@ -55,7 +55,7 @@ final class RaftGroup implements AutoCloseable {
     }
 
     final FaultyNetwork network = new FaultyNetwork();
-    private final Path folder;
+    private final Path directory;
     private final SnapshotRule rule;
     private final List<Peer> founders;
     private final List<Recorder> recorders = new CopyOnWriteArrayList<>();
@@ -66,8 +66,8 @@ final class RaftGroup implements AutoCloseable {
     /** jraft's node names are global to the process, so concurrent tests need distinct names. */
     private final String prefix = "m" + UUID.randomUUID().toString().substring(0, 8) + "-";
 
-    RaftGroup(Path folder, int founders, SnapshotRule rule) throws Exception {
-        this.folder = folder;
+    RaftGroup(Path directory, int founders, SnapshotRule rule) throws Exception {
+        this.directory = directory;
         this.rule = rule;
         this.founders = java.util.stream.IntStream.range(0, founders)
                 .mapToObj(number -> peer(number, 1))
@@ -100,16 +100,17 @@ final class RaftGroup implements AutoCloseable {
     }
 
     private Disk disk(Peer peer) {
-        return new Disk(folder.resolve(peer.toString()));
+        return new Disk(directory.resolve(peer.toString()));
     }
 
     private Member start(Peer peer, List<Peer> initial, Disk disk) throws Exception {
         var recorder = new Recorder();
         recorders.add(recorder);
-        var ways = network.from(peer.node());
+        var paths = network.from(peer.node());
         var store = new RaftStore(
-                new RaftStore.Settings(disk.folder(), peer, initial, ways, rule, Sync.ALL, disk::awaitTurn), recorder);
-        var control = governed ? Optional.of(control(peer, store, recorder, ways)) : Optional.<ControlPlane>empty();
+                new RaftStore.Settings(disk.directory(), peer, initial, paths, rule, Sync.ALL, disk::awaitTurn),
+                recorder);
+        var control = governed ? Optional.of(control(peer, store, recorder, paths)) : Optional.<ControlPlane>empty();
         var member = new Member(peer, store, recorder, disk, control);
         members.put(peer.node(), member);
         var services = new ArrayList<>(List.of(store.service()));
@@ -119,10 +120,10 @@ final class RaftGroup implements AutoCloseable {
         return member;
     }
 
-    private ControlPlane control(Peer peer, RaftStore store, Recorder recorder, PeerChannels ways) {
+    private ControlPlane control(Peer peer, RaftStore store, Recorder recorder, PeerChannels paths) {
         return new ControlPlane(
                 new ObservedStore(store, recorder),
-                new Peers(peer, store::quorum, ways, Optional.of(store.service())),
+                new Peers(peer, store::quorum, paths, Optional.of(store.service())),
                 new ImageDigests((_, _) -> Optional.empty()),
                 Optional::empty,
                 faults::add);
@@ -131,7 +132,7 @@ final class RaftGroup implements AutoCloseable {
     /** Initializes a cluster of all members, and restarts them as complete managers that clients can call. */
     void govern() throws Exception {
         var changes = ClusterBootstrap.by(founders);
-        Await.until("the cluster is founded", PATIENCE, () -> isFounded(awaitLeader(), changes));
+        Await.until("the cluster is founded", TIMEOUT, () -> isFounded(awaitLeader(), changes));
         governed = true;
         for (var member : members()) {
             restart(member);
@@ -168,16 +169,16 @@ final class RaftGroup implements AutoCloseable {
     void restart(Member member) throws Exception {
         member.close();
         network.stopServing(member.peer.node());
-        start(member.peer, founders, new Disk(member.disk.folder()));
+        start(member.peer, founders, new Disk(member.disk.directory()));
     }
 
     /** Kills and restarts a manager. It does not transfer leadership, and anything that it writes on close is lost. */
     void killAndStart(Member member) throws Exception {
         isolate(member);
         network.stopServing(member.peer.node());
-        var left = member.disk.copied(folder.resolve(member.peer + "-killed-" + ++killed));
+        var left = member.disk.copied(directory.resolve(member.peer + "-killed-" + ++killed));
         member.close();
-        network.mend(member.peer.node());
+        network.repair(member.peer.node());
         start(member.peer, founders, left);
     }
 
@@ -262,7 +263,7 @@ final class RaftGroup implements AutoCloseable {
     Member awaitLeader() {
         return Await.value(
                 "a leader",
-                PATIENCE,
+                TIMEOUT,
                 () -> members.values().stream()
                         .filter(member -> member.leads().isPresent() && followed(member))
                         .findFirst());
@@ -313,7 +314,7 @@ final class RaftGroup implements AutoCloseable {
     ClusterState everythingKnown() {
         return known().orElseGet(() -> {
             heal();
-            return Await.value("a member is up to date", PATIENCE, this::known);
+            return Await.value("a member is up to date", TIMEOUT, this::known);
         });
     }
 
@@ -337,7 +338,7 @@ final class RaftGroup implements AutoCloseable {
         var state = leader.store.state();
         Await.until(
                 "all have revision " + state.revision(),
-                PATIENCE,
+                TIMEOUT,
                 () -> members.values().stream()
                         .allMatch(member -> member.store.state().equals(state)));
         return state;

@@ -19,11 +19,11 @@ class RaftGroupTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void whatOneAcknowledgesAllHave() throws Exception {
-        try (var group = new RaftGroup(folder, 3, SnapshotRule.NORMAL)) {
+        try (var group = new RaftGroup(directory, 3, SnapshotRule.NORMAL)) {
             group.write(50);
             assertThat(Writes.wrong(group.awaitAgreement())).isEmpty();
         }
@@ -31,7 +31,7 @@ class RaftGroupTest {
 
     @Test
     void anotherLeadsWhenTheLeaderDiesAndNothingAcknowledgedIsLost() throws Exception {
-        try (var group = new RaftGroup(folder, 3, SnapshotRule.NORMAL)) {
+        try (var group = new RaftGroup(directory, 3, SnapshotRule.NORMAL)) {
             group.write(20);
             group.stopSilently(group.awaitLeader());
             group.write(20);
@@ -43,7 +43,7 @@ class RaftGroupTest {
 
     @Test
     void aLeaderThatStopsHandsTheLeadOver() throws Exception {
-        try (var group = new RaftGroup(folder, 3, SnapshotRule.NORMAL)) {
+        try (var group = new RaftGroup(directory, 3, SnapshotRule.NORMAL)) {
             group.write(5);
             var leader = group.awaitLeader();
             long term = leader.leads().orElseThrow();
@@ -59,7 +59,7 @@ class RaftGroupTest {
 
     @Test
     void aLeaderThatIsCutOffStopsLeadingAndCatchesUpWhenItIsBack() throws Exception {
-        try (var group = new RaftGroup(folder, 3, SnapshotRule.NORMAL)) {
+        try (var group = new RaftGroup(directory, 3, SnapshotRule.NORMAL)) {
             group.write(10);
             var old = group.awaitLeader();
             group.isolate(old);
@@ -71,8 +71,8 @@ class RaftGroupTest {
     }
 
     @Test
-    void aLeaderThatNobodyHearsIsReplaced() throws Exception {
-        try (var group = new RaftGroup(folder, 3, SnapshotRule.NORMAL)) {
+    void aLeaderWhoseMessagesAreLostIsReplaced() throws Exception {
+        try (var group = new RaftGroup(directory, 3, SnapshotRule.NORMAL)) {
             group.write(10);
             var mute = group.awaitLeader();
             for (var other : group.members()) {
@@ -89,8 +89,8 @@ class RaftGroupTest {
     }
 
     @Test
-    void aLeaderThatHearsNobodyIsReplaced() throws Exception {
-        try (var group = new RaftGroup(folder, 3, SnapshotRule.NORMAL)) {
+    void aLeaderThatReceivesNothingIsReplaced() throws Exception {
+        try (var group = new RaftGroup(directory, 3, SnapshotRule.NORMAL)) {
             group.write(10);
             var deaf = group.awaitLeader();
             for (var other : group.members()) {
@@ -107,8 +107,8 @@ class RaftGroupTest {
     }
 
     @Test
-    void theLeaderNoticesAtOnceWhoAnswersNoMore() throws Exception {
-        try (var group = new RaftGroup(folder, 3, SnapshotRule.NORMAL)) {
+    void theLeaderNoticesAtOnceWhoRespondsNoMore() throws Exception {
+        try (var group = new RaftGroup(directory, 3, SnapshotRule.NORMAL)) {
             var leader = group.awaitLeader();
             var follower = group.members().stream()
                     .filter(member -> !member.equals(leader))
@@ -117,15 +117,15 @@ class RaftGroupTest {
             Await.until(
                     "all managers respond",
                     LIMIT,
-                    () -> leader.quorum().answering().size() == 3);
-            assertThat(follower.quorum().answering()).isEmpty();
+                    () -> leader.quorum().responsiveVoters().size() == 3);
+            assertThat(follower.quorum().responsiveVoters()).isEmpty();
             group.stopSilently(follower);
             // After a pause of the whole process the leader may have changed, and for a moment no manager counts as
             // responding.
             Await.until(
                     "only the stopped manager is unreachable",
                     Duration.ofSeconds(5),
-                    () -> Set.copyOf(group.awaitLeader().quorum().answering())
+                    () -> Set.copyOf(group.awaitLeader().quorum().responsiveVoters())
                             .equals(group.members().stream()
                                     .map(RaftGroup.Member::peer)
                                     .collect(Collectors.toSet())));
@@ -134,7 +134,7 @@ class RaftGroupTest {
 
     @Test
     void withoutAMajorityNothingIsAcknowledgedOrFresh() throws Exception {
-        try (var group = new RaftGroup(folder, 3, SnapshotRule.NORMAL)) {
+        try (var group = new RaftGroup(directory, 3, SnapshotRule.NORMAL)) {
             group.write(10);
             var leader = group.awaitLeader();
             var state = leader.store().state();
@@ -155,8 +155,8 @@ class RaftGroupTest {
     }
 
     @Test
-    void aFollowerThatWasAwayGetsASnapshotInPlaceOfTheLogAndReadsItAfterARestart() throws Exception {
-        try (var group = new RaftGroup(folder, 3, OFTEN)) {
+    void aFollowerThatWasUnreachableGetsASnapshotInPlaceOfTheLogAndReadsItAfterARestart() throws Exception {
+        try (var group = new RaftGroup(directory, 3, OFTEN)) {
             group.write(10);
             var away = group.members().stream()
                     .filter(member -> member.leads().isEmpty())
@@ -186,7 +186,7 @@ class RaftGroupTest {
 
     @Test
     void aNewcomerBecomesAVoterWithTheWholeStateAndCanLead() throws Exception {
-        try (var group = new RaftGroup(folder, 1, OFTEN)) {
+        try (var group = new RaftGroup(directory, 1, OFTEN)) {
             group.write(60);
             var first = group.awaitLeader();
             var second = group.join(group.peer(1, 1));
@@ -207,7 +207,7 @@ class RaftGroupTest {
 
     @Test
     void aManagerThatLeavesVotesNoMore() throws Exception {
-        try (var group = new RaftGroup(folder, 3, SnapshotRule.NORMAL)) {
+        try (var group = new RaftGroup(directory, 3, SnapshotRule.NORMAL)) {
             group.write(5);
             var leader = group.awaitLeader();
             var leaving = group.members().stream()
@@ -229,7 +229,7 @@ class RaftGroupTest {
 
     @Test
     void onlyTheLeaderChangesWhoVotes() throws Exception {
-        try (var group = new RaftGroup(folder, 3, SnapshotRule.NORMAL)) {
+        try (var group = new RaftGroup(directory, 3, SnapshotRule.NORMAL)) {
             var leader = group.awaitLeader();
             var follower = group.members().stream()
                     .filter(member -> !member.equals(leader))
@@ -241,7 +241,7 @@ class RaftGroupTest {
 
     @Test
     void aReadThatIsFreshOnAFollowerHoldsWhatWasAcknowledgedBefore() throws Exception {
-        try (var group = new RaftGroup(folder, 3, SnapshotRule.NORMAL)) {
+        try (var group = new RaftGroup(directory, 3, SnapshotRule.NORMAL)) {
             for (int round = 1; round <= 20; round++) {
                 group.write(1);
                 var leader = group.awaitLeader();
@@ -257,7 +257,7 @@ class RaftGroupTest {
 
     @Test
     void aMemberThatLostItsDiskComesBackAsANewVoter() throws Exception {
-        try (var group = new RaftGroup(folder, 3, OFTEN)) {
+        try (var group = new RaftGroup(directory, 3, OFTEN)) {
             group.write(30);
             var lost = group.members().stream()
                     .filter(member -> member.leads().isEmpty())

@@ -30,11 +30,11 @@ class RaftStoreTest {
     private final Recorder recorder = new Recorder();
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private RaftStore store(Peer peer, Recorder fatal, SnapshotRule rule) {
         var settings = new RaftStore.Settings(
-                folder.resolve("raft"), peer, List.of(peer), PeerChannels.NONE, rule, RaftStore.Sync.ALL);
+                directory.resolve("raft"), peer, List.of(peer), PeerChannels.NONE, rule, RaftStore.Sync.ALL);
         return new RaftStore(settings, fatal);
     }
 
@@ -69,7 +69,7 @@ class RaftStoreTest {
     void aManagerThatWasStoppedBeforeItEverVotedStartsAgain() throws Exception {
         var founders = List.of(self, new Peer(new NodeId("absent-1"), 1), new Peer(new NodeId("absent-2"), 1));
         var settings = new RaftStore.Settings(
-                folder.resolve("raft"), self, founders, PeerChannels.NONE, SnapshotRule.NORMAL, RaftStore.Sync.ALL);
+                directory.resolve("raft"), self, founders, PeerChannels.NONE, SnapshotRule.NORMAL, RaftStore.Sync.ALL);
         for (int start = 0; start < 2; start++) {
             try (var store = new RaftStore(settings, recorder)) {
                 store.start(recorder);
@@ -96,7 +96,7 @@ class RaftStoreTest {
      * for.
      */
     @Test
-    void aStoreThatIsClosedStillTellsWhatItKnew() throws Exception {
+    void aStoreThatIsClosedStillReportsWhatItKnew() throws Exception {
         var left = write(3, SnapshotRule.NORMAL);
         var store = store();
         store.start(recorder);
@@ -129,7 +129,7 @@ class RaftStoreTest {
 
     /** The daemon already accepts calls at that point, and they must not fail with an internal error. */
     @Test
-    void aStoreThatStillReadsItsLogHasNobodyToAsk() throws Exception {
+    void aStoreThatStillReadsItsLogHasNothingToQuery() throws Exception {
         write(30, OFTEN);
         try (var store = store()) {
             var askable = new CopyOnWriteArrayList<Boolean>();
@@ -152,7 +152,7 @@ class RaftStoreTest {
             });
             assertThat(askable).containsExactly(false);
             recorder.awaitTerm();
-            assertThat(store.quorum().orElseThrow().awaitFresh(Recorder.PATIENCE))
+            assertThat(store.quorum().orElseThrow().awaitFresh(Recorder.TIMEOUT))
                     .isTrue();
         }
     }
@@ -224,7 +224,7 @@ class RaftStoreTest {
     }
 
     @Test
-    void aFolderInUseIsRefused() throws Exception {
+    void aDirectoryInUseIsRefused() throws Exception {
         try (var store = store()) {
             store.start(recorder);
             assertRefused(self, "is in use by another process");
@@ -232,27 +232,27 @@ class RaftStoreTest {
     }
 
     @Test
-    void aFolderOfAnotherVoterIsRefused() throws Exception {
+    void aDirectoryOfAnotherVoterIsRefused() throws Exception {
         write(1, SnapshotRule.NORMAL);
         assertRefused(new Peer(self.node(), 2), "belongs to " + self + ", not to " + self.node() + ".2");
     }
 
     @Test
-    void aFolderThatIsNotWholeIsRefusedAndNotTakenForANewOne() throws Exception {
+    void aDirectoryThatIsNotWholeIsRefusedAndNotTakenForANewOne() throws Exception {
         write(1, SnapshotRule.NORMAL);
-        var raft = folder.resolve("raft");
+        var raft = directory.resolve("raft");
         for (var part : List.of("log", "meta", "key")) {
-            Files.move(raft.resolve(part), folder.resolve(part));
+            Files.move(raft.resolve(part), directory.resolve(part));
             assertRefused(self, "missing");
-            Files.move(folder.resolve(part), raft.resolve(part));
+            Files.move(directory.resolve(part), raft.resolve(part));
         }
         assertThat(write(1, SnapshotRule.NORMAL).revision()).isEqualTo(new Revision(2));
     }
 
     @Test
-    void aFolderOfANewerVersionAsksForAnUpgrade() throws Exception {
+    void aDirectoryOfANewerVersionNeedsAnUpgrade() throws Exception {
         write(1, SnapshotRule.NORMAL);
-        var identity = folder.resolve("raft/identity");
+        var identity = directory.resolve("raft/identity");
         Files.writeString(identity, Files.readString(identity).replace("format 1", "format 2"));
         assertRefused(self, "upgrade this node");
     }
@@ -260,15 +260,15 @@ class RaftStoreTest {
     @Test
     void anotherKeyDoesNotOpenTheLog() throws Exception {
         write(1, SnapshotRule.NORMAL);
-        var key = folder.resolve("raft/key");
+        var key = directory.resolve("raft/key");
         Files.writeString(key, "00".repeat(DataCipher.KEY_BYTES));
         assertRefused(self, "encrypted with a key that is not in the key file");
     }
 
     @Test
-    void onlyTheOwnerReadsTheFolderAndNothingInItIsInClear() throws Exception {
+    void onlyTheOwnerReadsTheDirectoryAndNothingInItIsInClear() throws Exception {
         write(30, OFTEN);
-        var raft = folder.resolve("raft");
+        var raft = directory.resolve("raft");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(raft)))
                 .isEqualTo("rwx------");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(raft.resolve("key"))))
@@ -295,8 +295,8 @@ class RaftStoreTest {
             for (int written = 0; written < 40; written++) {
                 store.propose(Writes.next(store.state()), term);
             }
-            var snapshots = folder.resolve("raft/snapshot");
-            Await.until("a snapshot", Recorder.PATIENCE, () -> {
+            var snapshots = directory.resolve("raft/snapshot");
+            Await.until("a snapshot", Recorder.TIMEOUT, () -> {
                 try (var names = Files.list(snapshots)) {
                     return names.anyMatch(name -> name.getFileName().toString().startsWith("snapshot_"));
                 } catch (IOException moving) {

@@ -10,7 +10,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Records a store's notifications. */
 final class Recorder implements Store.Listener, FatalExit {
-    static final Duration PATIENCE = Duration.ofSeconds(30);
+    static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     final List<Long> terms = new CopyOnWriteArrayList<>();
     final List<Transaction> applied = new CopyOnWriteArrayList<>();
@@ -53,18 +53,18 @@ final class Recorder implements Store.Listener, FatalExit {
     /** Waits until this manager is the leader, and returns the term. */
     long awaitTerm() {
         return Await.value(
-                "leadership", PATIENCE, () -> terms.isEmpty() ? Optional.empty() : Optional.of(terms.getLast()));
+                "leadership", TIMEOUT, () -> terms.isEmpty() ? Optional.empty() : Optional.of(terms.getLast()));
     }
 
     StoreException awaitFatal() {
         return Await.value(
                 "a fatal store error",
-                PATIENCE,
+                TIMEOUT,
                 () -> fatal.isEmpty() ? Optional.empty() : Optional.of(fatal.getFirst()));
     }
 
     /** Waits until this manager is the leader or has failed. */
     void awaitEnd() {
-        Await.until("leadership or a fatal error", PATIENCE, () -> !terms.isEmpty() || !fatal.isEmpty());
+        Await.until("leadership or a fatal error", TIMEOUT, () -> !terms.isEmpty() || !fatal.isEmpty());
     }
 }

@@ -41,7 +41,7 @@ final class RegisterClient implements Runnable {
     private static final Set<Status.Code> PASSING =
             EnumSet.of(Status.Code.UNAVAILABLE, Status.Code.ABORTED, Status.Code.DEADLINE_EXCEEDED);
 
-    private static final int PATIENCE_MILLIS = 1_500;
+    private static final int TIMEOUT_MILLIS = 1_500;
     private static final int WRITES_MOST = 1_000_000;
 
     private final RaftGroup group;
@@ -49,7 +49,7 @@ final class RegisterClient implements Runnable {
     private final History history;
     private final Random random;
     private final AtomicBoolean over;
-    private final PeerChannels ways;
+    private final PeerChannels paths;
     private final List<Written> written = new CopyOnWriteArrayList<>();
 
     RegisterClient(RaftGroup group, int number, History history, Random random, AtomicBoolean over) {
@@ -58,7 +58,7 @@ final class RegisterClient implements Runnable {
         this.history = history;
         this.random = random;
         this.over = over;
-        this.ways = group.network.from(new NodeId("client-" + number));
+        this.paths = group.network.from(new NodeId("client-" + number));
     }
 
     List<Written> written() {
@@ -71,7 +71,7 @@ final class RegisterClient implements Runnable {
             switch (random.nextInt(5)) {
                 case 0, 1 -> write();
                 case 2, 3 -> read();
-                default -> askAgain();
+                default -> retry();
             }
         }
     }
@@ -83,7 +83,7 @@ final class RegisterClient implements Runnable {
                 .setTaskHistory(value)
                 .build();
         long began = history.tick();
-        long revision = answer(message);
+        long revision = respond(message);
         written.add(new Written(message, began, history.tick(), revision));
     }
 
@@ -102,16 +102,16 @@ final class RegisterClient implements Runnable {
     /**
      * Repeats a request as if its response was lost. The client must get the original response, and nothing may change.
      */
-    private void askAgain() {
+    private void retry() {
         if (!written.isEmpty()) {
             var old = written.get(random.nextInt(written.size()));
-            assertThat(answer(old.message))
+            assertThat(respond(old.message))
                     .as("the second response to " + old.request())
                     .isEqualTo(old.revision);
         }
     }
 
-    private long answer(UpdateClusterRequest message) {
+    private long respond(UpdateClusterRequest message) {
         while (true) {
             var reply = attempt(control -> control.updateCluster(message));
             if (reply.isPresent()) {
@@ -123,12 +123,12 @@ final class RegisterClient implements Runnable {
     private <R> Optional<R> attempt(Function<ControlBlockingStub, R> call) {
         var members = group.members();
         var manager = members.get(random.nextInt(members.size())).peer().node();
-        var channel = ways.to(manager).orElseThrow();
+        var channel = paths.to(manager).orElseThrow();
         channel.resetConnectBackoff();
-        int patience = 1 + random.nextInt(PATIENCE_MILLIS);
+        int timeout = 1 + random.nextInt(TIMEOUT_MILLIS);
         try {
             return Optional.of(call.apply(ControlGrpc.newBlockingStub((io.grpc.Channel) channel)
-                    .withDeadlineAfter(patience, TimeUnit.MILLISECONDS)));
+                    .withDeadlineAfter(timeout, TimeUnit.MILLISECONDS)));
         } catch (StatusRuntimeException failed) {
             if (!PASSING.contains(failed.getStatus().getCode())) {
                 throw failed;

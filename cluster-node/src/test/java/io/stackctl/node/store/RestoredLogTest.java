@@ -20,11 +20,11 @@ class RestoredLogTest {
     private static final Revision AFTER = new Revision(1_000_000_812L);
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private RaftStore store(Recorder recorder, Peer self) throws StoreException {
         return RaftStore.ofFounder(
-                folder.resolve("raft"), DataKeys.in(folder.resolve("raft")), self, PeerChannels.NONE, recorder);
+                directory.resolve("raft"), DataKeys.in(directory.resolve("raft")), self, PeerChannels.NONE, recorder);
     }
 
     private static ClusterState state() {
@@ -32,8 +32,8 @@ class RestoredLogTest {
     }
 
     @Test
-    void aStoreGoesOnFromTheStateThatItWasGiven() throws Exception {
-        RestoredLog.write(folder.resolve("raft"), SELF, state());
+    void aStoreContinuesFromTheStateThatItWasGiven() throws Exception {
+        RestoredLog.write(directory.resolve("raft"), SELF, state());
         for (int start = 0; start < 3; start++) {
             var recorder = new Recorder();
             try (var store = store(recorder, SELF)) {
@@ -52,7 +52,7 @@ class RestoredLogTest {
 
     @Test
     void itIsOfThatOneManager() throws Exception {
-        RestoredLog.write(folder.resolve("raft"), SELF, state());
+        RestoredLog.write(directory.resolve("raft"), SELF, state());
         var recorder = new Recorder();
         try (var store = store(recorder, new Peer(SELF.node(), 1))) {
             assertThatThrownBy(() -> store.start(recorder)).hasMessageContaining("could let a manager vote twice");

@@ -33,9 +33,9 @@ class RocksLibraryTest {
                         Killed.class.getName())
                 .redirectErrorStream(true)
                 .start();
-        var said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
-        assertThat(process.waitFor()).as(said).isZero();
+        assertThat(process.waitFor()).as(output).isZero();
         assertThat(temporary).isEmptyDirectory();
     }
 }

@@ -21,7 +21,7 @@ class SnapshotFileTest {
     private final SnapshotFile snapshots = new SnapshotFile(new SnapshotHeader(new DataCipher(KEY), SnapshotFile.NAME));
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private static ClusterState anyState() {
         var records = RandomRecords.any(new Random(3));
@@ -35,7 +35,7 @@ class SnapshotFileTest {
     }
 
     private Path written(ClusterState state) throws Exception {
-        var file = folder.resolve("state");
+        var file = directory.resolve("state");
         snapshots.write(file, new SnapshotFile.Snapshot(state, 99));
         return file;
     }
@@ -71,7 +71,7 @@ class SnapshotFileTest {
     }
 
     @Test
-    void aFileOfANewerFormatAsksForAnUpgrade() throws Exception {
+    void aFileOfANewerFormatNeedsAnUpgrade() throws Exception {
         var file = written(ClusterState.EMPTY);
         var bytes = Files.readAllBytes(file);
         bytes[1] = (byte) (LogFormat.HIGHEST + 1);

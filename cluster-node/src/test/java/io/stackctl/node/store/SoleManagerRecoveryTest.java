@@ -25,11 +25,11 @@ class SoleManagerRecoveryTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
-    void aManagerThatIsLeftAloneGoesOnWithEverythingThatWasAcknowledged() throws Exception {
-        try (var group = new RaftGroup(folder, 3, SnapshotRule.NORMAL)) {
+    void aManagerThatIsLeftAloneContinuesWithEverythingThatWasAcknowledged() throws Exception {
+        try (var group = new RaftGroup(directory, 3, SnapshotRule.NORMAL)) {
             group.write(20);
             var survivor = group.awaitLeader();
             for (var other : group.members()) {
@@ -53,8 +53,8 @@ class SoleManagerRecoveryTest {
 
     /** After a restart it cannot know which log entries were acknowledged, so it keeps all of them. */
     @Test
-    void aManagerThatStartedAloneGoesOnWithItsWholeLogAndStaysAloneAfterARestart() throws Exception {
-        try (var group = new RaftGroup(folder, 3, SnapshotRule.NORMAL)) {
+    void aManagerThatStartedAloneContinuesWithItsWholeLogAndStaysAloneAfterARestart() throws Exception {
+        try (var group = new RaftGroup(directory, 3, SnapshotRule.NORMAL)) {
             group.write(20);
             group.awaitAgreement();
             var survivor = group.members().getFirst();
@@ -79,7 +79,7 @@ class SoleManagerRecoveryTest {
     /** If all certificates have expired, no leader can be elected, and the log is applied only after an election. */
     @Test
     void aManagerThatStartsAloneKnowsWhatItCertifiesItselfWith() throws Exception {
-        try (var group = new RaftGroup(folder, 3, SnapshotRule.NORMAL)) {
+        try (var group = new RaftGroup(directory, 3, SnapshotRule.NORMAL)) {
             var trust = Authority.create(Instant.now()).trust(Trust.CERTIFICATE_LIFE);
             var changes = new ArrayList<Change>();
             changes.add(new Change.PutTrust(trust));
@@ -92,7 +92,7 @@ class SoleManagerRecoveryTest {
             Await.until(
                     "a snapshot",
                     LIMIT,
-                    () -> hasSnapshot(folder.resolve(survivor.peer().toString())));
+                    () -> hasSnapshot(directory.resolve(survivor.peer().toString())));
 
             group.members().stream().skip(1).toList().forEach(group::stopSilently);
             group.restart(survivor);
@@ -108,7 +108,7 @@ class SoleManagerRecoveryTest {
     /** The new manager receives the whole, still short log at once. */
     @Test
     void aManagerThatJoinedAYoungClusterKnowsWhatItCertifiesItselfWith() throws Exception {
-        try (var group = new RaftGroup(folder, 1, SnapshotRule.NORMAL)) {
+        try (var group = new RaftGroup(directory, 1, SnapshotRule.NORMAL)) {
             var changes = new ArrayList<Change>();
             changes.add(new Change.PutTrust(Authority.create(Instant.now()).trust(Trust.CERTIFICATE_LIFE)));
             for (int number = 0; number < 2; number++) {
@@ -124,7 +124,7 @@ class SoleManagerRecoveryTest {
             Await.until(
                     "a snapshot",
                     Duration.ofSeconds(10),
-                    () -> hasSnapshot(folder.resolve(joined.peer().toString())));
+                    () -> hasSnapshot(directory.resolve(joined.peer().toString())));
         }
     }
 
@@ -142,7 +142,7 @@ class SoleManagerRecoveryTest {
      */
     @Test
     void managersThatWereGivenUpDoNotTakeTheLeadFromTheOneThatWentOnAlone() throws Exception {
-        try (var group = new RaftGroup(folder, 3, SnapshotRule.NORMAL)) {
+        try (var group = new RaftGroup(directory, 3, SnapshotRule.NORMAL)) {
             group.write(20);
             group.awaitAgreement();
             var survivor = group.members().getFirst();
@@ -152,9 +152,9 @@ class SoleManagerRecoveryTest {
                     "the survivor has stepped down",
                     LIMIT,
                     () -> survivor.leads().isEmpty());
-            assertThat(survivor.quorum().gaveUp(group.peer(1, 1))).isFalse();
+            assertThat(survivor.quorum().abandoned(group.peer(1, 1))).isFalse();
             assertThat(survivor.quorum().standAlone()).isEqualTo(new Quorum.Voted.Done());
-            assertThat(survivor.quorum().gaveUp(group.peer(1, 1))).isTrue();
+            assertThat(survivor.quorum().abandoned(group.peer(1, 1))).isTrue();
             Await.until(
                     "the survivor is the leader", LIMIT, () -> survivor.leads().isPresent());
             long term = survivor.leads().orElseThrow();
@@ -188,8 +188,8 @@ class SoleManagerRecoveryTest {
     }
 
     @Test
-    void aNewcomerThatNeverVotedDoesNotGoOnAlone() throws Exception {
-        try (var group = new RaftGroup(folder, 1, SnapshotRule.NORMAL)) {
+    void aNewcomerThatNeverVotedDoesNotContinueAlone() throws Exception {
+        try (var group = new RaftGroup(directory, 1, SnapshotRule.NORMAL)) {
             group.write(1);
             var newcomer = group.join(group.peer(1, 1));
             assertThat(newcomer.quorum().standAlone()).isInstanceOf(Quorum.Voted.Failed.class);

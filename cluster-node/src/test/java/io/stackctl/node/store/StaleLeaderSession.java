@@ -123,12 +123,12 @@ final class StaleLeaderSession implements AutoCloseable, StreamObserver<ManagerM
         }
 
         @Override
-        public boolean gaveUp(Peer other) {
+        public boolean abandoned(Peer other) {
             return false;
         }
 
         @Override
-        public List<Peer> answering() {
+        public List<Peer> responsiveVoters() {
             return List.of(self);
         }
 

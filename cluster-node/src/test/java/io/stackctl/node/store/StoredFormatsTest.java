@@ -28,16 +28,16 @@ import org.junit.jupiter.params.provider.ValueSource;
  * it only until a version that writes that format is released.
  */
 class StoredFormatsTest {
-    private static final Path FOLDER = Path.of("src/test/resources/store");
+    private static final Path DIRECTORY = Path.of("src/test/resources/store");
     private static final SnapshotFile SNAPSHOTS =
             new SnapshotFile(new SnapshotHeader(new DataCipher(new byte[DataCipher.KEY_BYTES]), SnapshotFile.NAME));
 
     private static Path entry(int format) {
-        return FOLDER.resolve("format-" + format + ".entry");
+        return DIRECTORY.resolve("format-" + format + ".entry");
     }
 
     private static Path snapshot(int format) {
-        return FOLDER.resolve("format-" + format + ".snapshot");
+        return DIRECTORY.resolve("format-" + format + ".snapshot");
     }
 
     private static Change settings(int format) {
@@ -62,7 +62,7 @@ class StoredFormatsTest {
                 "golden",
                 List.of(new RequestId("r")),
                 changes);
-        Files.createDirectories(FOLDER);
+        Files.createDirectories(DIRECTORY);
         Files.write(entry(LogFormat.HIGHEST), LogFormat.encode(transaction, LogFormat.HIGHEST));
         var state = ClusterState.EMPTY
                 .with(changes.stream().filter(StoredFormatsTest::puts).toList())
@@ -102,7 +102,7 @@ class StoredFormatsTest {
     }
 
     @Test
-    void anEntryOfAHigherFormatAsksForAnUpgrade() throws Exception {
+    void anEntryOfAHigherFormatNeedsAnUpgrade() throws Exception {
         var entry = Files.readAllBytes(entry(LogFormat.HIGHEST));
         entry[1] = (byte) (LogFormat.HIGHEST + 1);
         assertThatThrownBy(() -> LogFormat.decode(entry)).hasMessageContaining("upgrade this node");

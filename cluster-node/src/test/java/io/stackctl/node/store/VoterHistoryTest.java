@@ -25,7 +25,7 @@ class VoterHistoryTest {
     }
 
     @Test
-    void whoIsTakenOutCountsUntilTheLastHalfOfTheChangeIsCommitted() {
+    void aVoterThatIsRemovedCountsUntilTheLastHalfOfTheChangeIsCommitted() {
         history.written(List.of(entry(1, List.of(M1, M2, M3), List.of())));
         assertThat(history.counting(1).orElseThrow()).containsExactlyInAnyOrder(M1, M2, M3);
 

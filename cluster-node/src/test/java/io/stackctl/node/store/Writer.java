@@ -20,7 +20,7 @@ final class Writer {
         this.reading = Thread.ofVirtual().start(this::read);
     }
 
-    static Writer start(Path folder, int snapshotEvery, RaftStore.Sync sync, boolean writes) {
+    static Writer start(Path directory, int snapshotEvery, RaftStore.Sync sync, boolean writes) {
         var command = List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:+UseSerialGC",
@@ -34,7 +34,7 @@ final class Writer {
                 "-cp",
                 System.getProperty("java.class.path"),
                 WriterProcess.class.getName(),
-                folder.toString(),
+                directory.toString(),
                 Integer.toString(snapshotEvery),
                 sync.name(),
                 Boolean.toString(writes));
@@ -69,7 +69,7 @@ final class Writer {
 
     /** Returns what the process found when it opened the store. */
     String awaitFirstLine() {
-        return Await.value("the writer opens its store", Recorder.PATIENCE, () -> {
+        return Await.value("the writer opens its store", Recorder.TIMEOUT, () -> {
             if (lines().isEmpty() && !process.isAlive() && !reading.isAlive()) {
                 return Optional.of(String.join("\n", lines()) + "exited with code " + process.exitValue());
             }
@@ -78,7 +78,7 @@ final class Writer {
     }
 
     void awaitLines(int count) {
-        Await.until(count + " lines from the writer", Recorder.PATIENCE, () -> lines().size() >= count);
+        Await.until(count + " lines from the writer", Recorder.TIMEOUT, () -> lines().size() >= count);
     }
 
     /** Sends SIGKILL, and returns once the process has exited and all its output has been read. */
@@ -98,7 +98,7 @@ final class Writer {
                 .orElse(0);
     }
 
-    Optional<String> complaint() {
+    Optional<String> problem() {
         return lines().stream()
                 .filter(line -> !line.startsWith("wrote ") && !line.startsWith("found "))
                 .findFirst();

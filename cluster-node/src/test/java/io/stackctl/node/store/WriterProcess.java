@@ -19,7 +19,7 @@ final class WriterProcess {
      * read.
      */
     public static void main(String[] arguments) throws Exception {
-        var folder = Path.of(arguments[0]);
+        var directory = Path.of(arguments[0]);
         var rule = new SnapshotRule(Integer.parseInt(arguments[1]), Long.MAX_VALUE);
         var sync = RaftStore.Sync.valueOf(arguments[2]);
         boolean writes = Boolean.parseBoolean(arguments[3]);
@@ -31,7 +31,7 @@ final class WriterProcess {
             Runtime.getRuntime().halt(3);
         };
         var store = new RaftStore(
-                new RaftStore.Settings(folder, self, List.of(self), PeerChannels.NONE, rule, sync), fatal);
+                new RaftStore.Settings(directory, self, List.of(self), PeerChannels.NONE, rule, sync), fatal);
         try {
             store.start(recorder);
         } catch (StoreException refused) {

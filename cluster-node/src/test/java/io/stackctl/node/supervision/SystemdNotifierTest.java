@@ -22,23 +22,23 @@ import org.junit.jupiter.api.io.TempDir;
 
 class SystemdNotifierTest {
     private final EventLoops loops = EventLoops.start(1);
-    private final LinkedBlockingQueue<String> heard = new LinkedBlockingQueue<>();
+    private final LinkedBlockingQueue<String> received = new LinkedBlockingQueue<>();
 
     @TempDir
-    Path folder;
+    Path directory;
 
     private String socket = "";
 
     @BeforeEach
     void listen() {
-        socket = folder.resolve("notify").toString();
+        socket = directory.resolve("notify").toString();
         var bound = new Bootstrap()
                 .group(loops.group())
                 .channel(EpollDomainDatagramChannel.class)
                 .handler(new SimpleChannelInboundHandler<DomainDatagramPacket>() {
                     @Override
                     protected void channelRead0(ChannelHandlerContext context, DomainDatagramPacket packet) {
-                        heard.add(packet.content().toString(StandardCharsets.US_ASCII));
+                        received.add(packet.content().toString(StandardCharsets.US_ASCII));
                     }
                 })
                 .bind(new DomainSocketAddress(socket))
@@ -52,14 +52,14 @@ class SystemdNotifierTest {
     }
 
     private String next() throws InterruptedException {
-        return String.valueOf(heard.poll(1, TimeUnit.MINUTES));
+        return String.valueOf(received.poll(1, TimeUnit.MINUTES));
     }
 
     @Test
-    void theSupervisorHearsThatTheDaemonIsUpAndLives() throws InterruptedException {
+    void theSupervisorLearnsThatTheDaemonIsUpAndLives() throws InterruptedException {
         var environment = Map.of("NOTIFY_SOCKET", socket, "WATCHDOG_USEC", "30000");
         try (var supervisor =
-                SystemdNotifier.told(environment, loops, () -> true).orElseThrow()) {
+                SystemdNotifier.start(environment, loops, () -> true).orElseThrow()) {
             assertThat(supervisor).isNotNull();
             assertThat(next()).isEqualTo("READY=1");
             assertThat(next()).isEqualTo("WATCHDOG=1");
@@ -74,31 +74,31 @@ class SystemdNotifierTest {
 
     @Test
     void aDaemonThatHangsGivesNoSignOfLife() throws InterruptedException {
-        var asked = new LinkedBlockingQueue<Boolean>();
+        var requested = new LinkedBlockingQueue<Boolean>();
         var hangs = new AtomicBoolean(true);
         var environment = Map.of("NOTIFY_SOCKET", socket, "WATCHDOG_USEC", "3000");
-        try (var supervisor = SystemdNotifier.told(environment, loops, () -> {
+        try (var supervisor = SystemdNotifier.start(environment, loops, () -> {
                     boolean alive = !hangs.get();
-                    asked.add(alive);
+                    requested.add(alive);
                     return alive;
                 })
                 .orElseThrow()) {
             assertThat(supervisor).isNotNull();
             assertThat(next()).isEqualTo("READY=1");
-            for (int looks = 0; looks < 3; looks++) {
-                assertThat(asked.poll(1, TimeUnit.MINUTES)).isFalse();
+            for (int checks = 0; checks < 3; checks++) {
+                assertThat(requested.poll(1, TimeUnit.MINUTES)).isFalse();
             }
-            assertThat(heard).isEmpty();
+            assertThat(received).isEmpty();
             hangs.set(false);
             assertThat(next()).isEqualTo("WATCHDOG=1");
         }
     }
 
     @Test
-    void withoutASupervisorNothingIsSaid() {
-        assertThat(SystemdNotifier.told(Map.of(), loops, () -> true)).isEmpty();
-        assertThat(SystemdNotifier.told(
-                        Map.of("NOTIFY_SOCKET", folder.resolve("nobody").toString()), loops, () -> true))
+    void withoutASupervisorNothingIsReported() {
+        assertThat(SystemdNotifier.start(Map.of(), loops, () -> true)).isEmpty();
+        assertThat(SystemdNotifier.start(
+                        Map.of("NOTIFY_SOCKET", directory.resolve("nobody").toString()), loops, () -> true))
                 .isEmpty();
     }
 }

@@ -36,7 +36,7 @@ class AuthorityTest {
      * too.
      */
     @Test
-    void aCertificateSaysHowOftenItsNodeWasPromoted() throws Exception {
+    void aCertificateReportsHowOftenItsNodeWasPromoted() throws Exception {
         var request = SigningRequest.create();
         for (var subject : List.of(
                 new Subject(NODE, Node.Role.MANAGER, 12, CLUSTER),
@@ -49,7 +49,7 @@ class AuthorityTest {
 
     /** Docker clients verify the name or address that they dialed, and the server must not be accepted as a node. */
     @Test
-    void aServerForToolsIsKnownByNamesAndAddressesAndIsNoNode() throws Exception {
+    void aServerForClientsIsKnownByNamesAndAddressesAndIsNoNode() throws Exception {
         var request = SigningRequest.create();
         var server = new DockerApiServerSubject(NODE, List.of("m1.example.com", "192.0.2.1", "2001:db8::1"), CLUSTER);
         var chain = authority.issue(request.encoded(), server, Trust.CERTIFICATE_LIFE, now);
@@ -82,7 +82,7 @@ class AuthorityTest {
     }
 
     @Test
-    void aRequestThatSomebodyElseSignedIsRefused() throws Exception {
+    void aRequestThatAnotherOwnerSignedIsRefused() throws Exception {
         var keys = Signing.newKey();
         var stolen = new JcaPKCS10CertificationRequestBuilder(new X500Principal("CN=x"), keys.getPublic())
                 .build(new JcaContentSignerBuilder("SHA256withECDSA")
@@ -106,7 +106,7 @@ class AuthorityTest {
     }
 
     @Test
-    void whoTrustsTheOldRootBelievesCertificatesOfTheNewOneWhileItIsRotated() throws Exception {
+    void aClientThatTrustsTheOldRootTrustsCertificatesOfTheNewOneWhileItIsRotated() throws Exception {
         var next = Authority.create(now);
         var rotation = new Trust.Rotation(
                 next.root(),
@@ -154,7 +154,7 @@ class AuthorityTest {
     }
 
     @Test
-    void anotherClustersCertificateIsNotBelievedEvenWithTheSameRoot() throws TrustException {
+    void anotherClustersCertificateIsNotTrustedEvenWithTheSameRoot() throws TrustException {
         var certificate = issued(Trust.CERTIFICATE_LIFE);
         var roots = new ClusterRoots(new ClusterId("cluster-b"), authority.root());
         assertThatThrownBy(() -> roots.checkClientTrusted(

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class CertificateFilesTest {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private static NodeCredentials credentials() throws TrustException {
         var now = Instant.now();
@@ -36,7 +36,7 @@ class CertificateFilesTest {
     @Test
     void whatWasWrittenIsReadAgain() throws Exception {
         var credentials = credentials();
-        var files = new CertificateFiles(folder.resolve("certificates"));
+        var files = new CertificateFiles(directory.resolve("certificates"));
         assertThat(files.read()).isEmpty();
         files.write(credentials);
         var read = files.read().orElseThrow();
@@ -46,7 +46,7 @@ class CertificateFilesTest {
 
     @Test
     void theKeyIsForItsOwnerAlone() throws Exception {
-        var certificates = folder.resolve("certificates");
+        var certificates = directory.resolve("certificates");
         new CertificateFiles(certificates).write(credentials());
         assertThat(permissions(certificates)).isEqualTo("rwx------");
         try (var files = Files.list(certificates)) {
@@ -57,11 +57,11 @@ class CertificateFilesTest {
     }
 
     @Test
-    void damageIsToldWithThePlace() throws Exception {
-        var files = new CertificateFiles(folder);
+    void damageIsReportedWithThePlace() throws Exception {
+        var files = new CertificateFiles(directory);
         files.write(credentials());
-        Files.writeString(folder.resolve("swarm-node.pem"), "nonsense");
-        assertThatThrownBy(files::read).isInstanceOf(TrustException.class).hasMessageContaining(folder.toString());
+        Files.writeString(directory.resolve("swarm-node.pem"), "nonsense");
+        assertThatThrownBy(files::read).isInstanceOf(TrustException.class).hasMessageContaining(directory.toString());
     }
 
     @Test

@@ -24,7 +24,7 @@ class CertificateKeeperTest {
     private static final NodeId NODE = new NodeId("n1");
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     private final Authority authority = Authority.create(Instant.now());
     private final AtomicReference<Authority> issuer = new AtomicReference<>(authority);
@@ -45,7 +45,7 @@ class CertificateKeeperTest {
     private CertificateKeeper keeper(NodeCredentials credentials) {
         return new CertificateKeeper(
                 credentials,
-                new CertificateFiles(folder),
+                new CertificateFiles(directory),
                 request -> issue(request, Instant.now(), Trust.CERTIFICATE_LIFE),
                 InstantSource.system(),
                 new Random(1),
@@ -61,7 +61,7 @@ class CertificateKeeperTest {
     }
 
     @Test
-    void aNodeThatShallHaveAnotherRootRenewsAndTellsWhenItHasOneThatItBelieves() throws Exception {
+    void aNodeThatShallHaveAnotherRootRenewsAndReportsWhenItHasOneThatItTrusts() throws Exception {
         var credentials = issued(Instant.now(), Trust.CERTIFICATE_LIFE);
         var next = Authority.create(Instant.now());
         try (var keeper = keeper(credentials)) {
@@ -73,7 +73,7 @@ class CertificateKeeperTest {
             keeper.issuedBy(next.root());
             Await.until(
                     "the certificate chains to the new root",
-                    () -> credentials.certificate().leadsTo(next.root()));
+                    () -> credentials.certificate().chainsTo(next.root()));
             assertThat(certified).isEmpty();
             keeper.trust(authority.root() + next.root());
             keeper.issuedBy(next.root());
@@ -97,14 +97,14 @@ class CertificateKeeperTest {
     @Test
     void anOldCertificateIsRenewedAndKept() throws Exception {
         var credentials = issued(Instant.now().minus(Duration.ofDays(100)), Duration.ofDays(110));
-        new CertificateFiles(folder).write(credentials);
+        new CertificateFiles(directory).write(credentials);
         var old = credentials.certificate();
         try (var keeper = keeper(credentials)) {
             keeper.start();
             Await.until(
                     "the certificate is renewed",
                     () -> !credentials.certificate().equals(old));
-            assertThat(new CertificateFiles(folder).read().orElseThrow().certificate())
+            assertThat(new CertificateFiles(directory).read().orElseThrow().certificate())
                     .isEqualTo(credentials.certificate());
             assertThat(credentials.certificate().key()).isNotEqualTo(old.key());
         }
@@ -142,16 +142,16 @@ class CertificateKeeperTest {
     }
 
     @Test
-    void newRootsAreBelievedAndKeptAndNonsenseIsNot() throws Exception {
+    void newRootsAreTrustedAndKeptAndNonsenseIsNot() throws Exception {
         var credentials = issued(Instant.now(), Trust.CERTIFICATE_LIFE);
-        new CertificateFiles(folder).write(credentials);
+        new CertificateFiles(directory).write(credentials);
         var next = Authority.create(Instant.now());
         try (var keeper = keeper(credentials)) {
             keeper.trust("nonsense");
             assertThat(credentials.roots()).isEqualTo(authority.root());
             keeper.trust(next.root());
             assertThat(credentials.roots()).isEqualTo(next.root());
-            assertThat(new CertificateFiles(folder).read().orElseThrow().roots())
+            assertThat(new CertificateFiles(directory).read().orElseThrow().roots())
                     .isEqualTo(next.root());
         }
     }

@@ -23,9 +23,10 @@ class ClockSkewTest {
         "1801,  0,  true,  true",
         "-7200, 2,  true,  true"
     })
-    void aDifferenceIsToldWhenItMattersAndEndsTrustWhenItIsLarge(long off, long took, boolean told, boolean breaks) {
+    void aDifferenceIsReportedWhenItMattersAndEndsTrustWhenItIsLarge(
+            long off, long took, boolean reported, boolean breaks) {
         var skew = ClockSkew.between(NOW, NOW.plusSeconds(off), NOW.plusSeconds(took));
-        assertThat(skew.warning().isPresent()).isEqualTo(told);
+        assertThat(skew.warning().isPresent()).isEqualTo(reported);
         assertThat(skew.breaksTrust()).isEqualTo(breaks);
     }
 

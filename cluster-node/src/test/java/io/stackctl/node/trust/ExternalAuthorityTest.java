@@ -36,13 +36,13 @@ class ExternalAuthorityTest {
 
     private final Instant now = Instant.now();
     private final Authority root = Authority.create(now);
-    private final AtomicReference<JsonNode> asked = new AtomicReference<>(JSON.createObjectNode());
-    private Answering answers = this::honest;
+    private final AtomicReference<JsonNode> requested = new AtomicReference<>(JSON.createObjectNode());
+    private Answering responses = this::honest;
     private HttpsServer server;
     private String url;
 
     private interface Answering {
-        String answer(byte[] request) throws TrustException;
+        String respond(byte[] request) throws TrustException;
     }
 
     @BeforeEach
@@ -56,7 +56,7 @@ class ExternalAuthorityTest {
         tls.init(new KeyManager[] {new NodeKeys(own)}, null, null);
         server = HttpsServer.create(new InetSocketAddress(InetAddress.getByName(HOST), 0), 0);
         server.setHttpsConfigurator(new HttpsConfigurator(tls));
-        server.createContext("/sign", this::answer);
+        server.createContext("/sign", this::respond);
         server.start();
         url = "https://" + HOST + ":" + server.getAddress().getPort() + "/sign";
     }
@@ -66,15 +66,15 @@ class ExternalAuthorityTest {
         server.stop(0);
     }
 
-    private void answer(HttpExchange call) throws IOException {
+    private void respond(HttpExchange call) throws IOException {
         var body = JSON.readTree(call.getRequestBody().readAllBytes());
-        asked.set(body);
+        requested.set(body);
         var pem = body.path("certificate_request").asString("").replaceAll("-----[A-Z ]+-----|\\s", "");
         var reply = JSON.createObjectNode();
         try {
             reply.put("success", true)
                     .putObject("result")
-                    .put("certificate", answers.answer(Base64.getDecoder().decode(pem)));
+                    .put("certificate", responses.respond(Base64.getDecoder().decode(pem)));
         } catch (TrustException refused) {
             reply.put("success", false).putArray("errors").addObject().put("message", refused.getMessage());
         }
@@ -98,11 +98,11 @@ class ExternalAuthorityTest {
     }
 
     @Test
-    void aCertificateIsAskedForAsThePeerDoesIt() throws Exception {
+    void aCertificateIsRequestedAsDockerDoesIt() throws Exception {
         var request = SigningRequest.create();
         var made = request.certified(issue(authority(url), request));
         assertThat(made.subject()).isEqualTo(new Subject(NODE, Node.Role.MANAGER, CLUSTER));
-        var body = asked.get();
+        var body = requested.get();
         assertThat(body.path("hosts").toString()).isEqualTo("[\"swarm-manager\",\"n1\",\"swarm-ca\"]");
         assertThat(body.path("subject").toString())
                 .isEqualTo("{\"CN\":\"n1\",\"names\":[{\"OU\":\"swarm-manager\",\"O\":\"c1\"}]}");
@@ -110,7 +110,7 @@ class ExternalAuthorityTest {
     }
 
     @Test
-    void whenOneDoesNotAnswerTheNextIsAsked() throws Exception {
+    void whenOneDoesNotRespondTheNextIsQueried() throws Exception {
         var request = SigningRequest.create();
         assertThat(issue(authority("https://" + HOST + ":1/sign", url), request))
                 .contains("BEGIN CERTIFICATE");
@@ -120,15 +120,15 @@ class ExternalAuthorityTest {
     }
 
     @Test
-    void whatIsNotWhatWasAskedForIsNotBelieved() throws Exception {
+    void whatIsNotWhatWasRequestedIsNotTrusted() throws Exception {
         var request = SigningRequest.create();
-        var stranger = Authority.create(now);
+        var unknown = Authority.create(now);
         var wrong = Map.<String, Answering>of(
                 "does not match the request",
-                asked ->
-                        root.issue(asked, new NodeId("other"), Node.Role.MANAGER, CLUSTER, Trust.CERTIFICATE_LIFE, now),
+                requested -> root.issue(
+                        requested, new NodeId("other"), Node.Role.MANAGER, CLUSTER, Trust.CERTIFICATE_LIFE, now),
                 "does not chain to the swarm's root",
-                asked -> stranger.issue(asked, NODE, Node.Role.MANAGER, CLUSTER, Trust.CERTIFICATE_LIFE, now),
+                requested -> unknown.issue(requested, NODE, Node.Role.MANAGER, CLUSTER, Trust.CERTIFICATE_LIFE, now),
                 "not today",
                 _ -> {
                     throw new TrustException("not today");
@@ -136,7 +136,7 @@ class ExternalAuthorityTest {
                 "no PEM-encoded certificate",
                 _ -> "nonsense");
         for (var each : wrong.entrySet()) {
-            answers = each.getValue();
+            responses = each.getValue();
             assertThatThrownBy(() -> issue(authority(url), request)).hasMessageContaining(each.getKey());
         }
     }
@@ -154,32 +154,33 @@ class ExternalAuthorityTest {
     }
 
     @Test
-    void aServerThatNobodyVouchesForIsNotAsked() throws Exception {
+    void aServerThatNothingVouchesForIsNotQueried() throws Exception {
         var other = Authority.create(now);
         var trust = Authority.trustOutside(other.root(), List.of(url), Trust.CERTIFICATE_LIFE, now);
         var by = ExternalAuthority.of(trust, Optional.empty()).orElseThrow();
         assertThatThrownBy(() -> issue(by, SigningRequest.create()))
                 .hasMessageStartingWith("no external CA signed the request");
-        assertThat(asked.get().isEmpty()).isTrue();
+        assertThat(requested.get().isEmpty()).isTrue();
     }
 
     @Test
     void aRootOfTheSwarmsOwnTakesThePlaceOfTheExternalOne() throws Exception {
-        answers = _ -> root.crossSign(Pem.certificates(authorityOfRequest.get()).getFirst(), now);
+        responses =
+                _ -> root.crossSign(Pem.certificates(authorityOfRequest.get()).getFirst(), now);
         var next = Authority.create(now);
         authorityOfRequest.set(next.root());
         var trust = Authority.trustOutside(root.root(), List.of(url), Trust.CERTIFICATE_LIFE, now);
         var begun = new RootRotationStart(trust, Optional.empty(), now)
                 .begin(new RootRotationStart.RotationTarget(
                         next.root(), Pem.key(Pem.key(next.keyBytes().toArray())), List.of()));
-        assertThat(asked.get().path("profile").asString("")).isEqualTo("CA");
+        assertThat(requested.get().path("profile").asString("")).isEqualTo("CA");
         assertThat(begun.rotation().orElseThrow().rootKey()).isPresent();
         var request = SigningRequest.create();
         var chain = Authority.of(begun)
                 .orElseThrow()
                 .issue(request.encoded(), NODE, Node.Role.WORKER, CLUSTER, Trust.CERTIFICATE_LIFE, now);
-        assertThat(request.certified(chain).leadsTo(root.root())).isTrue();
-        assertThat(request.certified(chain).leadsTo(next.root())).isTrue();
+        assertThat(request.certified(chain).chainsTo(root.root())).isTrue();
+        assertThat(request.certified(chain).chainsTo(next.root())).isTrue();
     }
 
     private final AtomicReference<String> authorityOfRequest = new AtomicReference<>("");

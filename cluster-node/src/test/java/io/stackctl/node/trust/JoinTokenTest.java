@@ -81,7 +81,7 @@ class JoinTokenTest {
     }
 
     @Test
-    void anotherRootIsToldWithTheDigestThatWasExpected() throws TrustException {
+    void anotherRootIsReportedWithTheDigestThatWasExpected() throws TrustException {
         var token = JoinToken.of(trust, Node.Role.WORKER);
         token.checkRoot(trust.root());
         assertThatThrownBy(() -> token.checkRoot("other"))

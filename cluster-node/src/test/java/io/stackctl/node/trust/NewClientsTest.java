@@ -14,17 +14,19 @@ class NewClientsTest {
     private final NewClients clients = new NewClients();
 
     @Test
-    void aNewOneThatTheStateLacksMayBeNews() {
-        assertThat(clients.mayBeNews(CLIENT, ISSUED, ISSUED.plusSeconds(1))).isTrue();
-        assertThat(clients.mayBeNews(CLIENT, ISSUED, ISSUED.plus(ClientLimits.NEWS)))
+    void aNewOneThatTheStateLacksMayBeUnreplicated() {
+        assertThat(clients.mayBeUnreplicated(CLIENT, ISSUED, ISSUED.plusSeconds(1)))
+                .isTrue();
+        assertThat(clients.mayBeUnreplicated(CLIENT, ISSUED, ISSUED.plus(ClientLimits.CERTIFICATE_REPLICATION)))
                 .isFalse();
     }
 
     @Test
     void oneThatTheStateHadIsNone() {
-        clients.heard(CLIENT, ISSUED, ISSUED.plusSeconds(1));
-        assertThat(clients.mayBeNews(CLIENT, ISSUED, ISSUED.plusSeconds(1))).isFalse();
-        assertThat(clients.mayBeNews(new ClientId("other"), ISSUED, ISSUED.plusSeconds(1)))
+        clients.recordKnown(CLIENT, ISSUED, ISSUED.plusSeconds(1));
+        assertThat(clients.mayBeUnreplicated(CLIENT, ISSUED, ISSUED.plusSeconds(1)))
+                .isFalse();
+        assertThat(clients.mayBeUnreplicated(new ClientId("other"), ISSUED, ISSUED.plusSeconds(1)))
                 .isTrue();
     }
 }

@@ -82,7 +82,7 @@ class NodePortTest {
         RAFT
     }
 
-    private static void ask(Rpc rpc, ManagedChannel channel) {
+    private static void query(Rpc rpc, ManagedChannel channel) {
         var _ = switch (rpc) {
             case GET_ROOT ->
                 CertificateAuthorityGrpc.newBlockingStub((io.grpc.Channel) channel)
@@ -181,7 +181,7 @@ class NodePortTest {
     private Status.Code code(Rpc rpc, Identity identity) throws Exception {
         var channel = channel(identity);
         try {
-            ask(rpc, channel);
+            query(rpc, channel);
             return Status.Code.OK;
         } catch (StatusRuntimeException refused) {
             return refused.getStatus().getCode();
@@ -210,8 +210,8 @@ class NodePortTest {
             case NONE -> Optional.<NodeCredentials>empty();
         };
         if (credentials.isEmpty()) {
-            var believed = ClusterRoots.paths(authority.root());
-            return Dialer.open(address, Subject.MANAGER, loops, NodeCredentials.anonymousClient(believed));
+            var trusted = ClusterRoots.paths(authority.root());
+            return Dialer.open(address, Subject.MANAGER, loops, NodeCredentials.anonymousClient(trusted));
         }
         credentials.get().trust(authority.root());
         return new Dialer(loops, credentials.get()).dial(address);
@@ -234,9 +234,9 @@ class NodePortTest {
     void theConnectionOfAManagerThatTheStateDoesNotKnowAsOneYetIsKept(Identity identity) throws Exception {
         var channel = channel(identity);
         try {
-            ask(Rpc.RAFT, channel);
+            query(Rpc.RAFT, channel);
             port.expel(state);
-            ask(Rpc.RAFT, channel);
+            query(Rpc.RAFT, channel);
             assertThat(channel.getState(false)).isEqualTo(ConnectivityState.READY);
         } finally {
             channel.shutdownNow();
@@ -289,9 +289,9 @@ class NodePortTest {
     void theConnectionOfANodeThatComesBackDemotedIsKept() throws Exception {
         var channel = channel(Identity.DEMOTED);
         try {
-            ask(Rpc.RENEW, channel);
+            query(Rpc.RENEW, channel);
             port.expel(state);
-            ask(Rpc.RENEW, channel);
+            query(Rpc.RENEW, channel);
             assertThat(channel.getState(false)).isEqualTo(ConnectivityState.READY);
         } finally {
             channel.shutdownNow();
@@ -315,7 +315,7 @@ class NodePortTest {
     }
 
     @Test
-    void aManagerThatIsNotTheOneDialledIsNotBelieved() throws Exception {
+    void aManagerThatIsNotTheOneDialledIsNotTrusted() throws Exception {
         var dialer = new Dialer(loops, member(WORKER, Node.Role.WORKER));
         var address = new PeerAddress("127.0.0.1", port.port());
         var right = dialer.dial(address, MANAGER);
@@ -328,7 +328,7 @@ class NodePortTest {
 
     private static Status.Code refusal(ManagedChannel channel) {
         try {
-            ask(Rpc.LIST_NODES, channel);
+            query(Rpc.LIST_NODES, channel);
             return Status.Code.OK;
         } catch (StatusRuntimeException refused) {
             return refused.getStatus().getCode();

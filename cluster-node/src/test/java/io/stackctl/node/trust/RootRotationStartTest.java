@@ -27,7 +27,7 @@ class RootRotationStartTest {
     }
 
     @Test
-    void aNewRootIsMadeAndTheOldOneVouchesForIt() throws Exception {
+    void aNewRootIsCreatedAndTheOldOneVouchesForIt() throws Exception {
         var begun = begin(trust, "", "");
         var rotation = begun.rotation().orElseThrow();
         assertThat(begun.root()).isEqualTo(old.root());
@@ -41,7 +41,7 @@ class RootRotationStartTest {
     }
 
     @Test
-    void anotherRotationTakesThePlaceOfOneUnderWay() throws Exception {
+    void anotherRotationTakesThePlaceOfOneInProgress() throws Exception {
         var first = begin(trust, "", "");
         var own = Authority.create(now);
         var second = begin(first, own.root(), key(own));

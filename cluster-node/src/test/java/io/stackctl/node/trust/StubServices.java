@@ -40,8 +40,8 @@ final class StubServices {
 
     static final class Sessions extends AgentsGrpc.AgentsImplBase {
         @Override
-        public StreamObserver<AgentMessage> session(StreamObserver<ManagerMessage> answers) {
-            answers.onNext(ManagerMessage.getDefaultInstance());
+        public StreamObserver<AgentMessage> session(StreamObserver<ManagerMessage> responses) {
+            responses.onNext(ManagerMessage.getDefaultInstance());
             return new StreamObserver<>() {
                 @Override
                 public void onNext(AgentMessage message) {}
@@ -51,7 +51,7 @@ final class StubServices {
 
                 @Override
                 public void onCompleted() {
-                    answers.onCompleted();
+                    responses.onCompleted();
                 }
             };
         }

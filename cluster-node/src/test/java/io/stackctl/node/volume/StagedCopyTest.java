@@ -87,7 +87,7 @@ class StagedCopyTest {
                 "ln -s . a; ln -s a/../../../outside l; tar -cPf ../test.tar --transform 's,^f$,l/new,' a l f",
                 "ln f h; tar -cPf ../test.tar --transform \"s,^f$,$OUTSIDE/file,RS\" f h"
             })
-    void anArchiveThatLeadsOutsideTheVolumeIsRefused(String commands) throws Exception {
+    void anArchiveThatPointsOutsideTheVolumeIsRefused(String commands) throws Exception {
         shell("OUTSIDE=$PWD/outside; cd source; echo changed > f; " + commands);
         assertThatThrownBy(() -> extract(Files.readAllBytes(root.resolve("test.tar"))))
                 .hasMessageStartingWith("cannot extract the archive");

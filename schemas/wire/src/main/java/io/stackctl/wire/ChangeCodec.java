@@ -10,12 +10,12 @@ import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.SecretId;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.StackId;
-import io.stackctl.wire.proto.AnsweredMessage;
 import io.stackctl.wire.proto.ChangeMessage;
 import io.stackctl.wire.proto.ChangesMessage;
 import io.stackctl.wire.proto.NoteUseMessage;
-import io.stackctl.wire.proto.PutAnswerMessage;
+import io.stackctl.wire.proto.PutRequestResultMessage;
 import io.stackctl.wire.proto.PutSpecMessage;
+import io.stackctl.wire.proto.RequestResultMessage;
 import java.util.List;
 
 /** Converts state changes, the entries of transactions and snapshots, to and from messages. */
@@ -64,10 +64,10 @@ public final class ChangeCodec {
             case Change.RemoveConfig(var id) -> message.setRemoveConfig(id.value());
             case Change.PutLogins(var logins) -> message.setPutLogins(ContentCodec.toMessage(logins));
             case Change.RemoveLogins(var service) -> message.setRemoveLogins(service.value());
-            case Change.PutAnswer(var request, var answered) ->
-                message.setPutAnswer(PutAnswerMessage.newBuilder()
+            case Change.PutAnswer(var request, var result) ->
+                message.setPutRequestResult(PutRequestResultMessage.newBuilder()
                         .setRequest(request.value())
-                        .setAnswered(answered(answered)));
+                        .setResult(requestResult(result)));
             case Change.PutQuarantine(var quarantine) ->
                 message.setPutQuarantine(QuarantineCodec.toMessage(quarantine));
             case Change.RemoveQuarantine(var workload) ->
@@ -78,7 +78,7 @@ public final class ChangeCodec {
             case Change.RemoveImage(var key) -> message.setRemoveImage(key);
             case Change.PutWebhook(var webhook) -> message.setPutWebhook(WebhookCodec.toMessage(webhook));
             case Change.RemoveWebhook(var name) -> message.setRemoveWebhook(name);
-            case Change.RemoveAnswers(var through) -> message.setRemoveAnswers(through.value());
+            case Change.RemoveAnswers(var through) -> message.setRemoveRequestResults(through.value());
             case Change.NoteUse(var task, var use, var user) ->
                 message.setNoteUse(NoteUseMessage.newBuilder()
                         .setTask(KeyCodec.toMessage(task))
@@ -120,10 +120,10 @@ public final class ChangeCodec {
             case REMOVE_CONFIG -> new Change.RemoveConfig(new ConfigId(message.getRemoveConfig()));
             case PUT_LOGINS -> new Change.PutLogins(ContentCodec.read(message.getPutLogins()));
             case REMOVE_LOGINS -> new Change.RemoveLogins(new ServiceId(message.getRemoveLogins()));
-            case PUT_ANSWER ->
+            case PUT_REQUEST_RESULT ->
                 new Change.PutAnswer(
-                        new RequestId(message.getPutAnswer().getRequest()),
-                        answered(message.getPutAnswer().getAnswered()));
+                        new RequestId(message.getPutRequestResult().getRequest()),
+                        requestResult(message.getPutRequestResult().getResult()));
             case PUT_QUARANTINE -> new Change.PutQuarantine(QuarantineCodec.read(message.getPutQuarantine()));
             case REMOVE_QUARANTINE -> new Change.RemoveQuarantine(QuarantineCodec.read(message.getRemoveQuarantine()));
             case PUT_VOLUME -> new Change.PutVolume(VolumeCodec.read(message.getPutVolume()));
@@ -132,7 +132,7 @@ public final class ChangeCodec {
             case REMOVE_IMAGE -> new Change.RemoveImage(message.getRemoveImage());
             case PUT_WEBHOOK -> new Change.PutWebhook(WebhookCodec.read(message.getPutWebhook()));
             case REMOVE_WEBHOOK -> new Change.RemoveWebhook(message.getRemoveWebhook());
-            case REMOVE_ANSWERS -> new Change.RemoveAnswers(new Revision(message.getRemoveAnswers()));
+            case REMOVE_REQUEST_RESULTS -> new Change.RemoveAnswers(new Revision(message.getRemoveRequestResults()));
             case NOTE_USE ->
                 new Change.NoteUse(
                         KeyCodec.read(message.getNoteUse().getTask()),
@@ -142,14 +142,14 @@ public final class ChangeCodec {
         };
     }
 
-    private static AnsweredMessage answered(Answered answered) {
-        return AnsweredMessage.newBuilder()
-                .setRevision(answered.revision().value())
-                .setAt(Scalars.toMessage(answered.at()))
+    private static RequestResultMessage requestResult(Answered result) {
+        return RequestResultMessage.newBuilder()
+                .setRevision(result.revision().value())
+                .setAt(Scalars.toMessage(result.at()))
                 .build();
     }
 
-    private static Answered answered(AnsweredMessage message) throws DecodeException {
+    private static Answered requestResult(RequestResultMessage message) throws DecodeException {
         return new Answered(new Revision(message.getRevision()), Scalars.fromMessage(message.getAt()));
     }
 }

@@ -40,12 +40,12 @@ public final class DesiredNodeStateCodec {
     private DesiredNodeStateCodec() {}
 
     /** Encodes a complete desired node state. The receiver discards everything that is not in it. */
-    public static Assignments.Builder toMessage(NodePicture picture) {
+    public static Assignments.Builder toMessage(NodePicture nodeState) {
         var nothing = new NodePicture(
-                Revision.ZERO, picture.node(), new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), List.of());
-        return toMessage(PictureDelta.between(nothing, picture))
+                Revision.ZERO, nodeState.node(), new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), List.of());
+        return toMessage(PictureDelta.between(nothing, nodeState))
                 .setComplete(true)
-                .setRevision(picture.revision().value());
+                .setRevision(nodeState.revision().value());
     }
 
     /** Encodes the changes since the previously sent state. */

@@ -95,8 +95,8 @@ public final class LogMarks {
      * Returns the options for resuming tasks without a mark. A reader that requested no past lines now needs those
      * written since its first request.
      */
-    public static LogOptions again(LogOptions first, Instant asked) {
-        long since = TimeUnit.SECONDS.toNanos(asked.getEpochSecond()) + asked.getNano();
+    public static LogOptions again(LogOptions first, Instant requestedAt) {
+        long since = TimeUnit.SECONDS.toNanos(requestedAt.getEpochSecond()) + requestedAt.getNano();
         return first.getTail() != 0
                 ? first
                 : first.toBuilder()

@@ -23,22 +23,22 @@ public final class MetadataLimit {
     private MetadataLimit() {}
 
     /** Returns an interceptor that announces {@link #BYTES}. */
-    public static ClientInterceptor told() {
+    public static ClientInterceptor announcer() {
         var headers = new Metadata();
         headers.put(KEY, Integer.toString(BYTES));
         return MetadataUtils.newAttachHeadersInterceptor(headers);
     }
 
     /** Copies the header to a forwarded call, whose response goes to the original caller. */
-    public static void passOn(Metadata asked, Metadata passed) {
-        Optional.ofNullable(asked.get(KEY)).ifPresent(said -> passed.put(KEY, said));
+    public static void passOn(Metadata requestHeaders, Metadata passed) {
+        Optional.ofNullable(requestHeaders.get(KEY)).ifPresent(message -> passed.put(KEY, message));
     }
 
     /** Returns the caller's limit from the request headers. */
     public static int of(Metadata headers) {
-        var said = headers.get(KEY);
+        var message = headers.get(KEY);
         try {
-            return said == null ? LEAST : Math.clamp(Integer.parseInt(said), LEAST, BYTES);
+            return message == null ? LEAST : Math.clamp(Integer.parseInt(message), LEAST, BYTES);
         } catch (NumberFormatException noNumber) {
             return LEAST;
         }

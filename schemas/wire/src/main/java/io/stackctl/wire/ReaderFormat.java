@@ -25,20 +25,20 @@ public final class ReaderFormat {
     private ReaderFormat() {}
 
     /** Returns an interceptor that announces this build's newest format. */
-    public static ClientInterceptor told() {
+    public static ClientInterceptor announcer() {
         var headers = new Metadata();
         headers.put(KEY, Integer.toString(NEWEST));
         return MetadataUtils.newAttachHeadersInterceptor(headers);
     }
 
     /** Copies the header to a forwarded call, whose response goes to the original caller. */
-    public static void passOn(Metadata asked, Metadata passed) {
-        Optional.ofNullable(asked.get(KEY)).ifPresent(said -> passed.put(KEY, said));
+    public static void passOn(Metadata requestHeaders, Metadata passed) {
+        Optional.ofNullable(requestHeaders.get(KEY)).ifPresent(message -> passed.put(KEY, message));
     }
 
     /** Returns the caller's newest format from the request headers. */
     public static int of(Metadata headers) {
-        var said = headers.get(KEY);
-        return said != null && said.matches("[1-9]\\d{0,8}") ? Integer.parseInt(said) : FIRST;
+        var message = headers.get(KEY);
+        return message != null && message.matches("[1-9]\\d{0,8}") ? Integer.parseInt(message) : FIRST;
     }
 }

@@ -8,7 +8,7 @@ import io.grpc.Metadata;
  */
 public final class StaleRead {
     /** Request header, with any value: the receiving manager responds from its own state, even without a quorum. */
-    public static final Metadata.Key<String> ASKED = key("stackctl-stale");
+    public static final Metadata.Key<String> REQUESTED = key("stackctl-stale");
 
     /**
      * Response header: milliseconds since the manager last confirmed that its state was current; empty if it never has.

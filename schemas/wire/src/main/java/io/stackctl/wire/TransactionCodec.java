@@ -23,7 +23,7 @@ public final class TransactionCodec {
                 .setBasedOn(transaction.basedOn().value())
                 .setAt(Scalars.toMessage(transaction.at()))
                 .setReason(transaction.reason());
-        transaction.answers().forEach(request -> message.addAnswers(request.value()));
+        transaction.answers().forEach(request -> message.addRequestIds(request.value()));
         transaction.changes().forEach(change -> message.addChanges(ChangeCodec.toMessage(change)));
         transaction
                 .origins()
@@ -43,7 +43,7 @@ public final class TransactionCodec {
                 new Revision(message.getBasedOn()),
                 Scalars.fromMessage(message.getAt()),
                 message.getReason(),
-                Decoding.each(message.getAnswersList(), RequestId::new),
+                Decoding.each(message.getRequestIdsList(), RequestId::new),
                 Decoding.each(message.getChangesList(), ChangeCodec::read),
                 Decoding.each(
                         message.getOriginsList(),

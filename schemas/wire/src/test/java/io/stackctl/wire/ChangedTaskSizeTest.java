@@ -23,10 +23,10 @@ class ChangedTaskSizeTest {
     private static final Serving IN = new Serving.In(new Revision(1));
     private static final LargeCluster CLUSTER = new LargeCluster(NODES, 1, 1, TASKS, 1);
 
-    private Pictures pictures = Pictures.of(CLUSTER.state());
+    private Pictures nodeStates = Pictures.of(CLUSTER.state());
 
     @Test
-    void eachStepOfATaskIsToldInFewWords() {
+    void eachStepOfATaskIsReportedBriefly() {
         var old = CLUSTER.task(0, 77, 0, IN);
         var next = CLUSTER.task(0, 77, 1, Serving.PENDING);
         var leaving = new Serving.Leaving(new Revision(9), NOW, Desired.SHUTDOWN);
@@ -41,14 +41,14 @@ class ChangedTaskSizeTest {
 
     /** Commits the change and returns the size in bytes of the largest message sent to a node. */
     private int largest(Change change) {
-        var before = pictures;
+        var before = nodeStates;
         var state =
                 before.state().with(change).restoredAs(before.state().revision().next(), NOW);
-        pictures = before.next(state, List.of(change));
+        nodeStates = before.next(state, List.of(change));
         return state.nodes()
                 .keys()
                 .mapToInt(node -> DesiredNodeStateCodec.toMessage(
-                                PictureDelta.inDetail(before.picture(node), pictures.picture(node)))
+                                PictureDelta.inDetail(before.picture(node), nodeStates.picture(node)))
                         .build()
                         .getSerializedSize())
                 .max()

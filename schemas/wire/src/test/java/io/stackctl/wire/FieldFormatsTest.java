@@ -41,7 +41,7 @@ class FieldFormatsTest {
     }
 
     @Test
-    void clientsSayTheNewestFormatThatThisProgramKnows() {
+    void clientsReportTheNewestFormatThatThisProgramKnows() {
         assertThat(ReaderFormat.NEWEST).isEqualTo(FieldFormats.newest());
     }
 }

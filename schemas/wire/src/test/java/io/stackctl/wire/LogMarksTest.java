@@ -26,7 +26,7 @@ class LogMarksTest {
     }
 
     @Test
-    void linesOfOneTimeAreToldApartByTheirNumber() {
+    void linesOfOneTimeAreDistinguishedByTheirNumber() {
         assertThat(List.of(line("a", 5), line("a", 7), line("a", 7))).allMatch(marks::take);
 
         assertThat(marks.again("a")).contains(mark("a", 7, 2));
@@ -41,7 +41,7 @@ class LogMarksTest {
     }
 
     @Test
-    void whoSendsEverythingAnewIsPassedOverUpToTheMark() {
+    void aClientThatSendsEverythingAgainIsPassedOverUpToTheMark() {
         assertThat(marks.take(line("a", 7))).isTrue();
         assertThat(marks.again("a")).isPresent();
         assertThat(marks.take(line("a", 3))).isFalse();
@@ -59,7 +59,7 @@ class LogMarksTest {
     }
 
     @Test
-    void whoWantedNoOldLinesGetsThoseSinceTheFirstQuestion() {
+    void aClientThatWantedNoOldLinesGetsThoseSinceTheFirstQuery() {
         var all = LogOptions.newBuilder().setFollow(true).setTail(-1).build();
         assertThat(LogMarks.again(all, Instant.ofEpochSecond(9))).isEqualTo(all);
         assertThat(LogMarks.again(all.toBuilder().setTail(0).build(), Instant.ofEpochSecond(9)))

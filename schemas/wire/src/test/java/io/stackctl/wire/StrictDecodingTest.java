@@ -30,14 +30,14 @@ class StrictDecodingTest {
     }
 
     @Test
-    void aChangeOfAnUnknownKindAsksForAnUpgrade() {
+    void aChangeOfAnUnknownKindNeedsAnUpgrade() {
         assertThatThrownBy(() -> ChangeCodec.fromMessage(ChangeMessage.getDefaultInstance()))
                 .isInstanceOf(DecodeException.class)
                 .hasMessage("a change of an unknown kind " + UPGRADE);
     }
 
     @Test
-    void aCaseOfAOneofFromTheFutureAsksForAnUpgrade() throws Exception {
+    void aCaseOfAOneofFromTheFutureNeedsAnUpgrade() throws Exception {
         var future = UnknownFieldSet.newBuilder()
                 .addField(
                         99,
@@ -50,7 +50,7 @@ class StrictDecodingTest {
     }
 
     @Test
-    void anUnknownFieldAsksForAnUpgrade() {
+    void anUnknownFieldNeedsAnUpgrade() {
         var future = UnknownFieldSet.newBuilder()
                 .addField(77, UnknownFieldSet.Field.newBuilder().addVarint(1).build())
                 .build();
@@ -58,7 +58,7 @@ class StrictDecodingTest {
     }
 
     @Test
-    void anUnknownValueOfAnEnumAsksForAnUpgrade() {
+    void anUnknownValueOfAnEnumNeedsAnUpgrade() {
         assertRefused(task().setDesiredValue(42), UPGRADE);
         assertRefused(task().setDesired(DesiredMessage.DESIRED_UNSPECIFIED), UPGRADE);
     }

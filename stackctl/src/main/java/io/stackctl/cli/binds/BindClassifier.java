@@ -107,11 +107,13 @@ final class BindClassifier {
             // An empty archive deletes the project's last files.
             return history.synced() ? Outcome.Volume.with(tree) : new Outcome.Volume("empty here");
         }
-        var doubt = directory ? doubt(source, git, tree) : doubtAboutFile(source);
-        if (doubt.isPresent() && whole && history.synced() && history.bound()) {
-            throw BindProblem.unclear(source.name(), doubt.get(), true);
+        var warning = directory ? dataWarning(source, git, tree) : fileDataWarning(source);
+        if (warning.isPresent() && whole && history.synced() && history.bound()) {
+            throw BindProblem.unclear(source.name(), warning.get(), true);
         }
-        return doubt.isPresent() || !syncs ? new Outcome.Volume("as in an earlier deploy") : Outcome.Volume.with(tree);
+        return warning.isPresent() || !syncs
+                ? new Outcome.Volume("as in an earlier deploy")
+                : Outcome.Volume.with(tree);
     }
 
     /** For a path that stays an upload, whatever this client has there. */
@@ -121,11 +123,11 @@ final class BindClassifier {
         }
         var git = workTree(source);
         var tree = uploaded(source, git);
-        var doubt = tree.isDirectory() ? doubt(source, git, tree) : Optional.<String>empty();
-        if (doubt.isPresent() || source.origin() == Origin.HOME) {
+        var warning = tree.isDirectory() ? dataWarning(source, git, tree) : Optional.<String>empty();
+        if (warning.isPresent() || source.origin() == Origin.HOME) {
             throw BindProblem.unclear(
                     source.name(),
-                    doubt.orElse("it is in your home directory, outside the project"),
+                    warning.orElse("it is in your home directory, outside the project"),
                     tree.isDirectory());
         }
         return new Outcome.Upload(tree);
@@ -191,9 +193,9 @@ final class BindClassifier {
         if (source.writable() && tree.isEmpty()) {
             return new Outcome.Volume(tree.ignored().isEmpty() ? "empty here" : "its contents are ignored by git");
         }
-        var doubt = directory ? doubt(source, git, tree) : doubtAboutFile(source);
-        if (doubt.isPresent()) {
-            throw BindProblem.unclear(source.name(), doubt.get(), directory);
+        var warning = directory ? dataWarning(source, git, tree) : fileDataWarning(source);
+        if (warning.isPresent()) {
+            throw BindProblem.unclear(source.name(), warning.get(), directory);
         }
         return directory && source.writable() && syncs ? Outcome.Volume.with(tree) : new Outcome.Upload(tree);
     }
@@ -214,7 +216,7 @@ final class BindClassifier {
         return new Outcome.NodePath(isMissingOrEmpty(path));
     }
 
-    private static Optional<String> doubtAboutFile(BindSource source) {
+    private static Optional<String> fileDataWarning(BindSource source) {
         boolean state = PathHints.isState(source.path())
                 || PathHints.name(source.path()).endsWith(".log");
         return source.writable() && state
@@ -222,7 +224,7 @@ final class BindClassifier {
                 : Optional.empty();
     }
 
-    private static Optional<String> doubt(BindSource source, WorkTree git, BoundTree tree) {
+    private static Optional<String> dataWarning(BindSource source, WorkTree git, BoundTree tree) {
         var state = tree.files().stream()
                 .filter(file -> source.writable() || !git.tracks(file))
                 .filter(PathHints::isState)

@@ -73,7 +73,7 @@ final class BoundTree {
     static BoundTree scan(BindSource source, Rules rules) throws BindProblem {
         var tree = new BoundTree(source, rules);
         try {
-            tree.add(ArchiveEntry.ROOT, tree.followed(ArchiveEntry.ROOT, source.path()), true);
+            tree.add(ArchiveEntry.ROOT, tree.resolveLink(ArchiveEntry.ROOT, source.path()), true);
         } catch (IOException failure) {
             throw tree.unreadable(ArchiveEntry.ROOT, failure);
         }
@@ -179,7 +179,7 @@ final class BoundTree {
             entries.put(name, link);
             return;
         }
-        var target = followed(name, path);
+        var target = resolveLink(name, path);
         if (path.startsWith(target)) {
             throw BindProblem.invalid(
                     "the link `" + shown(name) + "` leads to a directory that contains it",
@@ -190,7 +190,7 @@ final class BoundTree {
         }
     }
 
-    private Path followed(String name, Path path) throws IOException, BindProblem {
+    private Path resolveLink(String name, Path path) throws IOException, BindProblem {
         if (!Files.exists(path) || rules.within().stream().noneMatch(path.toRealPath()::startsWith)) {
             throw BindProblem.invalid(
                     "the link `" + shown(name) + "` "

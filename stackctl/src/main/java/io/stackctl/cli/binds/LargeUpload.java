@@ -24,7 +24,7 @@ public record LargeUpload(String name, StoredArchive archive, StoredArchive.Sour
             var upload =
                     new ImageClient.Upload(stack, ArchiveConfigs.IMAGE_NAME, false, List.of(archive.image()), false);
             var sent = client.images().push(upload, blobs(progress));
-            sent.warnings().forEach(warning -> progress.tell("warning: " + warning));
+            sent.warnings().forEach(warning -> progress.printNotice("warning: " + warning));
             progress.step("Files of " + name + ": sent " + Sizes.binary(sent.bytes(), 1));
         } catch (IOException failure) {
             throw CommandException.error(

@@ -181,7 +181,7 @@ final class DockerBuilder {
             variables.put("DOCKER_BUILDKIT", "1");
         }
         if (!quiet) {
-            context.tell("Building " + target.image() + (platform.isEmpty() ? "" : " for " + platform));
+            context.printNotice("Building " + target.image() + (platform.isEmpty() ? "" : " for " + platform));
         }
         run(target, "build", arguments, variables, build.inline().orElse(""));
     }
@@ -202,7 +202,7 @@ final class DockerBuilder {
             changes.add("without `pull`");
         }
         if (!changes.isEmpty() && !quiet) {
-            context.tell("Service " + target.service().name() + " is built " + String.join(" and ", changes)
+            context.printNotice("Service " + target.service().name() + " is built " + String.join(" and ", changes)
                     + ", because it needs another service's image from the local Docker Engine");
         }
     }

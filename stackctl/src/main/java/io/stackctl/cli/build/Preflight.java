@@ -73,7 +73,7 @@ final class Preflight {
                 .toList();
         var assumed = request.withStack(request.stack().withServices(services));
         // A reviewed plan names the real images.
-        return request.conduct().plan().isEmpty() ? assumed : assumed.asProbe();
+        return request.settings().plan().isEmpty() ? assumed : assumed.asProbe();
     }
 
     private static ServiceSpec assuming(ServiceSpec service, List<Platform> platforms, List<ServiceSpec> deployed) {

@@ -77,10 +77,10 @@ public final class ProjectImages {
         var reasons = new TreeMap<String, String>();
         local.neverInRegistry().keySet().forEach(image -> reasons.put(image, ""));
         if (plan.isPresent() && !plan.get().unchecked().isEmpty()) {
-            reasons.putAll(local.unresolvable(plan.get(), preflight.deployed(request), this::tell));
+            reasons.putAll(local.unresolvable(plan.get(), preflight.deployed(request), this::printNotice));
         }
         reasons.forEach((image, reason) -> {
-            tell("Image " + image + " is taken from the local Docker Engine, because the nodes cannot pull it"
+            printNotice("Image " + image + " is taken from the local Docker Engine, because the nodes cannot pull it"
                     + (reason.isEmpty() ? "" : ": " + reason));
             uploads.add(new Upload(image, List.of(image), platforms));
         });
@@ -90,7 +90,7 @@ public final class ProjectImages {
         }
 
         var built = targets.isEmpty() ? request : build(file, targets, request);
-        if (sends && !(preflight.isConclusive() && request.conduct().plan().isEmpty())) {
+        if (sends && !(preflight.isConclusive() && request.settings().plan().isEmpty())) {
             var _ = preflight.check(pinned(built, uploads, false));
         }
         // Uploads come last, because managers keep an upload that no deploy uses only for a while.
@@ -100,9 +100,9 @@ public final class ProjectImages {
     /** An image of the user's engine, as {@link ImagePush} takes it. */
     private record Upload(String image, List<String> local, NodePlatforms nodes) {}
 
-    private void tell(String notice) {
+    private void printNotice(String notice) {
         if (!quiet) {
-            context.tell(notice);
+            context.printNotice(notice);
         }
     }
 

@@ -14,7 +14,7 @@ final class Calls {
 
     /** A call that is safe to retry because it only reads or carries a request ID. */
     interface Call<T> {
-        T make() throws DecodeException;
+        T call() throws DecodeException;
     }
 
     /** Retries for up to {@link Limits#RETRY} while there is no leader or the outcome is unknown. */
@@ -33,7 +33,7 @@ final class Calls {
 
     static <T> T once(Call<T> call) throws ClusterException {
         try {
-            return call.make();
+            return call.call();
         } catch (StatusRuntimeException failure) {
             throw of(failure);
         } catch (DecodeException newer) {

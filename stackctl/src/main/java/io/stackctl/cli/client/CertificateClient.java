@@ -100,15 +100,16 @@ public final class CertificateClient {
         if (grant.isAdmin()) {
             return issue(name, life);
         }
-        var wish = new CertificateRequest(name, life);
-        var request =
-                wish.message().toBuilder().setGrant(TrustCodec.toMessage(grant)).build();
-        return Calls.retried(() -> wish.issued(control().issueScopedClientCertificate(request)));
+        var options = new CertificateRequest(name, life);
+        var request = options.message().toBuilder()
+                .setGrant(TrustCodec.toMessage(grant))
+                .build();
+        return Calls.retried(() -> options.issued(control().issueScopedClientCertificate(request)));
     }
 
-    public Issued issue(CertificateRequest wish) throws ClusterException, InterruptedException {
-        var request = wish.message();
-        return Calls.retried(() -> wish.issued(control().issueClientCertificate(request)));
+    public Issued issue(CertificateRequest options) throws ClusterException, InterruptedException {
+        var request = options.message();
+        return Calls.retried(() -> options.issued(control().issueClientCertificate(request)));
     }
 
     /** Lists the valid certificates. */

@@ -56,13 +56,13 @@ public final class ClientKey {
                                 SEQUENCE,
                                 der(OBJECT_IDENTIFIER, COMMON_NAME),
                                 der(UTF8_STRING, "client".getBytes(StandardCharsets.UTF_8)))));
-        var asked =
+        var requested =
                 der(SEQUENCE, der(INTEGER, new byte[1]), name, keys.getPublic().getEncoded(), der(NO_ATTRIBUTES));
         try {
             var signature = Signature.getInstance("SHA256withECDSA");
             signature.initSign(keys.getPrivate());
-            signature.update(asked);
-            return der(SEQUENCE, asked, algorithm, der(BIT_STRING, new byte[1], signature.sign()));
+            signature.update(requested);
+            return der(SEQUENCE, requested, algorithm, der(BIT_STRING, new byte[1], signature.sign()));
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("the JDK cannot sign with ECDSA", e);
         }

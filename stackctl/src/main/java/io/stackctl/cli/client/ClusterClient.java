@@ -60,9 +60,9 @@ public final class ClusterClient implements AutoCloseable {
         return switch (host) {
             case HostAddress.Unix here -> {
                 var thread = new ConnectionThread();
-                var made = Preload.begin(() -> UnixConnection.quick(here, thread));
+                var created = Preload.begin(() -> UnixConnection.quick(here, thread));
                 UnixConnection.probe(here);
-                var channel = made.await();
+                var channel = created.await();
                 yield new ClusterClient(channel, channel, thread::close);
             }
             case HostAddress.Ssh there -> {
@@ -109,20 +109,21 @@ public final class ClusterClient implements AutoCloseable {
      * Returns a client that accepts possibly stale responses from the queried manager. Closing either client closes
      * both.
      *
-     * @param told receives one notice of how old the data is
+     * @param notices receives one notice of how old the data is
      */
-    public ClusterClient stale(Consumer<String> told) {
-        return new ClusterClient(connection, ClientInterceptors.intercept(connection, new StaleReads(told)), onClose);
+    public ClusterClient stale(Consumer<String> notices) {
+        return new ClusterClient(
+                connection, ClientInterceptors.intercept(connection, new StaleReads(notices)), onClose);
     }
 
     /**
      * Returns a client that reports why a call is taking long. Closing either client closes both.
      *
-     * @param told receives a notice, with the reason, when the managers cannot make progress
+     * @param notices receives a notice, with the reason, when the managers cannot make progress
      */
-    public ClusterClient telling(Consumer<String> told) {
+    public ClusterClient withWaitNotices(Consumer<String> notices) {
         return new ClusterClient(
-                connection, ClientInterceptors.intercept(channel, new WaitNotice(connection, told)), onClose);
+                connection, ClientInterceptors.intercept(channel, new WaitNotice(connection, notices)), onClose);
     }
 
     /**
@@ -369,8 +370,8 @@ public final class ClusterClient implements AutoCloseable {
     /**
      * Streams events. {@code missed} receives the number of events that were discarded before they could be delivered.
      */
-    public EventFeed events(EventFeed.Question question, LongConsumer missed) {
-        return new EventFeed(EventsGrpc.newBlockingV2Stub(channel), question, missed);
+    public EventFeed events(EventFeed.Query query, LongConsumer missed) {
+        return new EventFeed(EventsGrpc.newBlockingV2Stub(channel), query, missed);
     }
 
     /** Returns the client for container operations, on the same connection. */

@@ -45,18 +45,18 @@ public final class ContainerClient {
     public enum Kind {
         NOTHING,
         FILE,
-        FOLDER
+        DIRECTORY
     }
 
-    public Kind look(String task, String path) throws ClusterException, InterruptedException {
-        try (var remote = begin(ExecStart.newBuilder().setTaskId(task).setLook(path))) {
+    public Kind fileKind(String task, String path) throws ClusterException, InterruptedException {
+        try (var remote = begin(ExecStart.newBuilder().setTaskId(task).setStatPath(path))) {
             var text = new ByteArrayOutputStream();
             while (remote.next() instanceof Output.Text(var _, var bytes)) {
                 text.writeBytes(bytes.toArray());
             }
             return switch (text.toString(StandardCharsets.UTF_8)) {
                 case "file" -> Kind.FILE;
-                case "folder" -> Kind.FOLDER;
+                case "folder" -> Kind.DIRECTORY;
                 default -> Kind.NOTHING;
             };
         }
@@ -68,8 +68,8 @@ public final class ContainerClient {
     }
 
     /** Extracts a tar archive into a directory of the container. */
-    public RemoteCommand put(String task, String folder) throws ClusterException, InterruptedException {
-        return begin(ExecStart.newBuilder().setTaskId(task).setPut(folder));
+    public RemoteCommand put(String task, String directory) throws ClusterException, InterruptedException {
+        return begin(ExecStart.newBuilder().setTaskId(task).setPut(directory));
     }
 
     /** Streams the resource usage of a node's tasks. */

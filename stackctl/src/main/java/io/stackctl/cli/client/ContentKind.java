@@ -5,7 +5,7 @@ public enum ContentKind {
     SECRET,
     CONFIG;
 
-    public String word() {
+    public String noun() {
         return switch (this) {
             case SECRET -> "secret";
             case CONFIG -> "config";

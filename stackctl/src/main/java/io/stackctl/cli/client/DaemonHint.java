@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 public record DaemonHint(Path data, Path root) {
     private static final String UNIT = "systemd/system/stackd.service";
 
-    public static DaemonHint ofThisMachine() {
+    public static DaemonHint ofThisHost() {
         return new DaemonHint(Path.of("/var/lib/stackctl"), Path.of("/"));
     }
 

@@ -45,9 +45,10 @@ public record Diagnosis(
      * The result of querying another manager.
      *
      * @param problem why it did not respond; empty if it did
-     * @param askedAt the time on the querying manager's clock, as is {@code answeredAt}
+     * @param requestedAt the time on the querying manager's clock, as is {@code respondedAt}
      */
-    public record Other(String node, String problem, Instant askedAt, Instant answeredAt, Optional<Diagnosis> reply) {}
+    public record Other(
+            String node, String problem, Instant requestedAt, Instant respondedAt, Optional<Diagnosis> reply) {}
 
     /** The readings of a manager's and a node's clock at the same moment. */
     public record Clock(String node, Instant manager, Instant there) {}
@@ -58,8 +59,8 @@ public record Diagnosis(
             others.add(new Other(
                     other.getNodeId(),
                     other.getProblem(),
-                    instant(other.getAskedAt()),
-                    instant(other.getAnsweredAt()),
+                    instant(other.getRequestedAt()),
+                    instant(other.getRespondedAt()),
                     other.hasReply() ? Optional.of(of(other.getReply())) : Optional.empty()));
         }
         var quarantines = new ArrayList<Quarantine>();

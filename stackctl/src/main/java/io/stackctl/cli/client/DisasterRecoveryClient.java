@@ -78,13 +78,13 @@ public final class DisasterRecoveryClient {
      *
      * @throws IOException if the backup cannot be read
      */
-    public Restored restore(Restore wish, InputStream backup)
+    public Restored restore(Restore request, InputStream backup)
             throws ClusterException, IOException, InterruptedException {
         var options = RestoreOptionsMessage.newBuilder()
-                .setPassphrase(wish.passphrase())
-                .setAdvertiseAddress(wish.advertiseAddress())
-                .setListenAddress(wish.listenAddress())
-                .setNode(wish.node())
+                .setPassphrase(request.passphrase())
+                .setAdvertiseAddress(request.advertiseAddress())
+                .setListenAddress(request.listenAddress())
+                .setNode(request.node())
                 .build();
         var call = DaemonGrpc.newBlockingV2Stub(channel)
                 .withDeadlineAfter(Limits.RESTORE_CALL.toMillis(), TimeUnit.MILLISECONDS)
@@ -99,7 +99,7 @@ public final class DisasterRecoveryClient {
             if (open) {
                 call.halfClose();
             }
-            return restored(answer(call));
+            return restored(readReply(call));
         } catch (StatusException failure) {
             throw Calls.of(failure);
         } catch (IOException | InterruptedException broken) {
@@ -112,7 +112,7 @@ public final class DisasterRecoveryClient {
         return ByteString.copyFrom(backup.readNBytes(Limits.BACKUP_PIECE_BYTES));
     }
 
-    private static RestoreClusterReply answer(BlockingClientCall<RestoreClusterRequest, RestoreClusterReply> call)
+    private static RestoreClusterReply readReply(BlockingClientCall<RestoreClusterRequest, RestoreClusterReply> call)
             throws StatusException, ClusterException, InterruptedException {
         var reply = call.read();
         if (reply == null) {

@@ -20,23 +20,23 @@ import java.util.function.LongConsumer;
 public final class EventFeed implements AutoCloseable {
     private final EventsGrpc.EventsBlockingV2Stub stub;
     private final LongConsumer missed;
-    private final Instant asked = Instant.now();
+    private final Instant requestedAt = Instant.now();
     private WatchEventsRequest request;
     private BlockingClientCall<?, EventMessage> call;
     private final Reconnection reconnection = new Reconnection();
 
     /** Selects events. With neither bound, it selects all retained events; {@code follow} adds future events. */
-    public record Question(Optional<Instant> since, Optional<Instant> until, boolean follow) {}
+    public record Query(Optional<Instant> since, Optional<Instant> until, boolean follow) {}
 
     /** {@code missed} receives the number of events that were discarded before they could be delivered. */
-    EventFeed(EventsGrpc.EventsBlockingV2Stub stub, Question question, LongConsumer missed) {
+    EventFeed(EventsGrpc.EventsBlockingV2Stub stub, Query query, LongConsumer missed) {
         this.stub = stub;
         this.missed = missed;
         this.request = WatchEventsRequest.newBuilder()
-                .setSince(question.since().map(Nanos::of).orElse(0L))
-                .setUntil(question.until().map(Nanos::of).orElse(0L))
-                .setFollow(question.follow())
-                .setNews(question.follow() && question.since().isEmpty())
+                .setSince(query.since().map(Nanos::of).orElse(0L))
+                .setUntil(query.until().map(Nanos::of).orElse(0L))
+                .setFollow(query.follow())
+                .setOnlyNew(query.follow() && query.since().isEmpty())
                 .build();
         this.call = stub.watch(request);
     }
@@ -56,7 +56,7 @@ public final class EventFeed implements AutoCloseable {
                 }
                 var event = EventCodec.fromMessage(message.get());
                 request = request.toBuilder()
-                        .setNews(false)
+                        .setOnlyNew(false)
                         .setRevision(event.revision().value())
                         .setOrdinal(event.ordinal())
                         .build();
@@ -71,10 +71,12 @@ public final class EventFeed implements AutoCloseable {
 
     private void again(ClusterException failure) throws ClusterException, InterruptedException {
         reconnection.pauseAfter(failure);
-        if (request.getNews()) {
+        if (request.getOnlyNew()) {
             // No event has arrived yet, but some may have occurred since the first request.
-            request =
-                    request.toBuilder().setNews(false).setSince(Nanos.of(asked)).build();
+            request = request.toBuilder()
+                    .setOnlyNew(false)
+                    .setSince(Nanos.of(requestedAt))
+                    .build();
         }
         call = stub.watch(request);
     }

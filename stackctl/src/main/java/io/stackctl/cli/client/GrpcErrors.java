@@ -16,9 +16,9 @@ final class GrpcErrors {
     private GrpcErrors() {}
 
     static ClusterException of(Status status, @Nullable Metadata trailers) {
-        var atTheDoor = TlsErrors.of(status);
-        if (atTheDoor.isPresent()) {
-            return atTheDoor.get();
+        var connectionFailure = TlsErrors.of(status);
+        if (connectionFailure.isPresent()) {
+            return connectionFailure.get();
         }
         Optional<Problem> problem = problem(trailers);
         List<String> details = problem.map(Problem::getDetailsList)

@@ -10,7 +10,7 @@ public final class Limits {
     static final Duration CALL = Duration.ofSeconds(30);
 
     /** The deadline of a long poll for a new revision. */
-    static final Duration NEWS_CALL = Duration.ofSeconds(60);
+    static final Duration LONG_POLL_DEADLINE = Duration.ofSeconds(60);
 
     /** The deadline for testing the network paths between nodes, which includes waiting for unresponsive nodes. */
     static final Duration PROBE_CALL = Duration.ofSeconds(60);
@@ -36,7 +36,7 @@ public final class Limits {
     static final Duration SSH = Duration.ofSeconds(10);
 
     /** How long to wait for the daemon behind an ssh connection. The user may first have to answer ssh's prompts. */
-    static final Duration SSH_ANSWER = Duration.ofSeconds(60);
+    static final Duration SSH_TIMEOUT = Duration.ofSeconds(60);
 
     /** The connect timeout for a manager's TCP port. */
     static final Duration TCP_CONNECT = Duration.ofSeconds(10);
@@ -51,7 +51,7 @@ public final class Limits {
     static final Duration KEEP_ALIVE = Duration.ofSeconds(30);
 
     /** The timeout for the response to a keepalive ping. */
-    static final Duration KEEP_ALIVE_ANSWER = Duration.ofSeconds(10);
+    static final Duration KEEP_ALIVE_TIMEOUT = Duration.ofSeconds(10);
 
     /** The maximum size of a client certificate file, in bytes. */
     static final int CERTIFICATE_BYTES = 256 << 10;
@@ -69,10 +69,10 @@ public final class Limits {
     static final Duration RETRY = Duration.ofSeconds(20);
 
     /** How long a command waits before it reports why it is waiting. */
-    static final Duration WAIT_TOLD = Duration.ofSeconds(3);
+    static final Duration WAIT_BEFORE_NOTICE = Duration.ofSeconds(3);
 
     /** How long a command waits before it starts to look for that reason. */
-    static final Duration WAIT_LOOK = Duration.ofSeconds(1);
+    static final Duration WAIT_BEFORE_DIAGNOSIS = Duration.ofSeconds(1);
 
     /** How long a broken stream keeps trying to reconnect. */
     static final Duration RECONNECT = Duration.ofMinutes(1);
@@ -84,7 +84,7 @@ public final class Limits {
     static final Duration LONGEST_BACK_OFF = Duration.ofMillis(500);
 
     /** The maximum size of a response in bytes, enough for the tasks of a very large cluster. */
-    static final int ANSWER_BYTES = 256 << 20;
+    static final int RESPONSE_BYTES = 256 << 20;
 
     /** How long to wait for a connection to close before the process exits anyway. */
     static final Duration CLOSE = Duration.ofSeconds(1);

@@ -23,7 +23,7 @@ public final class LogFeed implements AutoCloseable {
     private final LogsRequest request;
     private final Consumer<String> warnings;
     private final LogMarks read = new LogMarks(List.of());
-    private final Instant asked = Instant.now();
+    private final Instant requestedAt = Instant.now();
     private BlockingClientCall<?, LogLine> call;
     private final Reconnection reconnection = new Reconnection();
 
@@ -70,8 +70,8 @@ public final class LogFeed implements AutoCloseable {
     public void finish() {
         call.cancel("no longer following", null);
         call = stub.logs(request.toBuilder()
-                .setOptions(
-                        LogMarks.again(request.getOptions(), asked).toBuilder().setFollow(false))
+                .setOptions(LogMarks.again(request.getOptions(), requestedAt).toBuilder()
+                        .setFollow(false))
                 .addAllRead(read.all())
                 .build());
     }
@@ -89,7 +89,7 @@ public final class LogFeed implements AutoCloseable {
     private void again(ClusterException failure) throws ClusterException, InterruptedException {
         reconnection.pauseAfter(failure);
         call = stub.logs(request.toBuilder()
-                .setOptions(LogMarks.again(request.getOptions(), asked))
+                .setOptions(LogMarks.again(request.getOptions(), requestedAt))
                 .addAllRead(read.all())
                 .build());
     }

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ManagerAddressCache implements ClientInterceptor {
     private final Path file;
-    private final AtomicBoolean heard = new AtomicBoolean();
+    private final AtomicBoolean received = new AtomicBoolean();
 
     ManagerAddressCache(Path file) {
         this.file = file;
@@ -61,9 +61,9 @@ final class ManagerAddressCache implements ClientInterceptor {
                 super.start(
                         new SimpleForwardingClientCallListener<>(listener) {
                             @Override
-                            public void onHeaders(Metadata answered) {
-                                keep(answered.get(ManagersHeader.KEY));
-                                super.onHeaders(answered);
+                            public void onHeaders(Metadata responseHeaders) {
+                                keep(responseHeaders.get(ManagersHeader.KEY));
+                                super.onHeaders(responseHeaders);
                             }
                         },
                         headers);
@@ -72,7 +72,7 @@ final class ManagerAddressCache implements ClientInterceptor {
     }
 
     private void keep(@Nullable String managers) {
-        if (managers == null || managers.isEmpty() || !heard.compareAndSet(false, true)) {
+        if (managers == null || managers.isEmpty() || !received.compareAndSet(false, true)) {
             return;
         }
         var lines = List.of(managers.split(","));

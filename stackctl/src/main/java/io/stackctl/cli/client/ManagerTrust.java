@@ -47,13 +47,13 @@ final class ManagerTrust extends X509ExtendedTrustManager {
     }
 
     private void check(X509Certificate[] chain, String authType) throws CertificateException {
-        var said = ClientCertificate.part(chain[0], "O");
+        var message = ClientCertificate.part(chain[0], "O");
         var unit = ClientCertificate.part(chain[0], "OU");
         try {
             // Hostnames are not verified, because the CA vouches for the certificate's subject.
             paths.checkServerTrusted(chain, authType);
-        } catch (CertificateException stranger) {
-            if (!said.equals(cluster)) {
+        } catch (CertificateException untrusted) {
+            if (!message.equals(cluster)) {
                 throw other();
             }
             throw new UntrustedServerException(
@@ -61,9 +61,9 @@ final class ManagerTrust extends X509ExtendedTrustManager {
                     host
                             + " is not trusted: its certificate is invalid or does not chain to the root certificate in the "
                             + "client certificate file. If the swarm's root certificate was rotated, create a new client "
-                            + "certificate with: stackctl swarm client create (" + stranger.getMessage() + ")");
+                            + "certificate with: stackctl swarm client create (" + untrusted.getMessage() + ")");
         }
-        if (!said.equals(cluster)) {
+        if (!message.equals(cluster)) {
             throw other();
         }
         if (unit.equals(WORKER)) {

@@ -1,6 +1,6 @@
 package io.stackctl.cli.client;
 
-import io.stackctl.wire.proto.EncryptedWayMessage;
+import io.stackctl.wire.proto.EncryptedPathMessage;
 import io.stackctl.wire.proto.ProbeNodesReply;
 import java.util.List;
 
@@ -11,7 +11,7 @@ import java.util.List;
  * @param port the UDP port on which every node receives container traffic
  * @param wireguardPort the UDP port for the traffic of encrypted networks
  */
-public record NetworkPaths(List<Member> members, List<NetworkPath> ways, int port, int wireguardPort) {
+public record NetworkPaths(List<Member> members, List<NetworkPath> paths, int port, int wireguardPort) {
     /** A node that was asked to take part. */
     public record Member(String node, String problem) {}
 
@@ -21,7 +21,7 @@ public record NetworkPaths(List<Member> members, List<NetworkPath> ways, int por
      * @param daemonProblem why the target's daemon was unreachable; empty if it was reached or need not be reachable
      * @param tunnel whether the path for container traffic was tested
      * @param arrives whether packets arrive at the target
-     * @param answered whether responses to small packets come back
+     * @param responded whether responses to small packets come back
      * @param mtu the interface's MTU; {@code passes} is the largest packet that got a response
      * @param streamProblem how a TCP connection failed; empty if data passed in both directions
      * @param silent whether the nodes share encrypted networks and the target does not respond to encrypted traffic
@@ -32,7 +32,7 @@ public record NetworkPaths(List<Member> members, List<NetworkPath> ways, int por
             String daemonProblem,
             boolean tunnel,
             boolean arrives,
-            boolean answered,
+            boolean responded,
             int mtu,
             int passes,
             String streamProblem,
@@ -43,18 +43,18 @@ public record NetworkPaths(List<Member> members, List<NetworkPath> ways, int por
                 reply.getNodesList().stream()
                         .map(node -> new Member(node.getNodeId(), node.getProblem()))
                         .toList(),
-                reply.getWaysList().stream()
-                        .map(way -> new NetworkPath(
-                                way.getFrom(),
-                                way.getTo(),
-                                way.getDaemonProblem(),
-                                way.getTunnel(),
-                                way.getArrives(),
-                                way.getDatagrams(),
-                                way.getMtu(),
-                                way.getPasses(),
-                                way.getStreamProblem(),
-                                way.getEncrypted() == EncryptedWayMessage.ENCRYPTED_WAY_SILENT))
+                reply.getPathsList().stream()
+                        .map(path -> new NetworkPath(
+                                path.getFrom(),
+                                path.getTo(),
+                                path.getDaemonProblem(),
+                                path.getTunnel(),
+                                path.getArrives(),
+                                path.getDatagrams(),
+                                path.getMtu(),
+                                path.getPasses(),
+                                path.getStreamProblem(),
+                                path.getEncrypted() == EncryptedPathMessage.ENCRYPTED_PATH_SILENT))
                         .toList(),
                 reply.getPort(),
                 reply.getWireguardPort());

@@ -45,6 +45,6 @@ public record NodeHosts(List<Host> hosts, Optional<Subnet> dataPathRange) {
                 List.copyOf(firewall.getDroppingList()),
                 firewall.getAcceptRule(),
                 Optional.of(Duration.ofSeconds(firewall.getCloseWaitSeconds())).filter(Duration::isPositive),
-                Optional.of(firewall.getConnectionsRefused()).filter(words -> !words.isEmpty()));
+                Optional.of(firewall.getConnectionsRefused()).filter(text -> !text.isEmpty()));
     }
 }

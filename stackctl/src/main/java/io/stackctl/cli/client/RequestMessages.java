@@ -20,7 +20,7 @@ import io.stackctl.wire.proto.LogOptions;
 import io.stackctl.wire.proto.LogsRequest;
 import io.stackctl.wire.proto.NamedContentMessage;
 import io.stackctl.wire.proto.ResolveImageMessage;
-import io.stackctl.wire.proto.ServiceConductMessage;
+import io.stackctl.wire.proto.ServiceOptionsMessage;
 import io.stackctl.wire.proto.UpdateServiceRequest;
 import java.time.Duration;
 import java.util.List;
@@ -43,20 +43,20 @@ final class RequestMessages {
                 .setAllowPending(deploy.allowPending())
                 .setAuthor(deploy.author())
                 .setMessage(deploy.message())
-                .setPlanId(deploy.conduct().plan())
-                .setOnFailure(StackCodec.toMessage(deploy.conduct().onFailure()))
-                .setKeep(deploy.conduct().keep())
-                .setInheritsPorts(deploy.conduct().inheritsPorts())
-                .setRenewAnonymousVolumes(deploy.conduct().renewAnonymousVolumes())
+                .setPlanId(deploy.settings().plan())
+                .setOnFailure(StackCodec.toMessage(deploy.settings().onFailure()))
+                .setKeep(deploy.settings().keep())
+                .setInheritsPorts(deploy.settings().inheritsPorts())
+                .setRenewAnonymousVolumes(deploy.settings().renewAnonymousVolumes())
                 .addAllRegistryAuth(Pairs.toMessages(deploy.registryAuth()));
-        deploy.conduct()
+        deploy.settings()
                 .canary()
                 .ifPresent(canary -> request.setCanary(canary.amount()).setCanaryPercent(canary.percent()));
         deploy.secrets().forEach((name, content) -> request.addSecretContents(named(name, content)));
         deploy.configs().forEach((name, content) -> request.addConfigContents(named(name, content)));
         deploy.gitRevision().ifPresent(request::setGitRevision);
         if (deploy.stack().services().stream().anyMatch(ProjectLifecycle::applies)) {
-            deploy.conduct()
+            deploy.settings()
                     .timeout()
                     .map(limit -> Math.max(1, limit.toSeconds() - TIMEOUT_MARGIN_SECONDS))
                     .ifPresent(seconds ->
@@ -70,7 +70,7 @@ final class RequestMessages {
         return CreateServiceRequest.newBuilder()
                 .setRequestId(requestId)
                 .setSpec(SpecCodec.toMessage(service.spec()))
-                .setConduct(conduct(service))
+                .setOptions(options(service))
                 .build();
     }
 
@@ -80,12 +80,12 @@ final class RequestMessages {
                 .setServiceId(basedOn.id().value())
                 .setVersion(basedOn.version().value())
                 .setSpec(SpecCodec.toMessage(service.spec()))
-                .setConduct(conduct(service))
+                .setOptions(options(service))
                 .build();
     }
 
-    private static ServiceConductMessage conduct(Requests.Service service) {
-        return ServiceConductMessage.newBuilder()
+    private static ServiceOptionsMessage options(Requests.Service service) {
+        return ServiceOptionsMessage.newBuilder()
                 .setResolveImage(service.resolveImage())
                 .setAllowPending(service.allowPending())
                 .addAllRegistryAuth(Pairs.toMessages(service.registryAuth()))

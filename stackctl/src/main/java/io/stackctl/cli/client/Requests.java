@@ -33,7 +33,7 @@ public final class Requests {
             String message,
             Optional<String> gitRevision,
             SortedMap<String, String> registryAuth,
-            DeploySettings conduct) {
+            DeploySettings settings) {
         public Deploy withStack(StackSpec other) {
             return new Deploy(
                     other,
@@ -46,7 +46,7 @@ public final class Requests {
                     message,
                     gitRevision,
                     registryAuth,
-                    conduct);
+                    settings);
         }
 
         /** For a plan that only shows which images the managers cannot resolve. */

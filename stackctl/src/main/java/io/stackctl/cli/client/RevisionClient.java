@@ -48,8 +48,8 @@ public final class RevisionClient {
     /** Waits up to several seconds for a cluster revision newer than {@code known}, and returns the newest revision. */
     public Revision await(Revision known) throws ClusterException, InterruptedException {
         var request = AwaitRevisionRequest.newBuilder().setKnown(known.value()).build();
-        return Calls.retried(() ->
-                new Revision(control(Limits.NEWS_CALL).awaitRevision(request).getRevision()));
+        return Calls.retried(() -> new Revision(
+                control(Limits.LONG_POLL_DEADLINE).awaitRevision(request).getRevision()));
     }
 
     private ControlGrpc.ControlBlockingStub control(Duration deadline) {

@@ -31,18 +31,18 @@ final class SshConnection implements AutoCloseable {
     private static final int NOT_FOUND = 127;
 
     private final List<String> command;
-    private final Path folder;
+    private final Path directory;
     private final ServerSocketChannel server;
     private final List<Process> processes = new ArrayList<>();
     private Optional<Link> first;
     private boolean closed;
 
     /** An ssh process and its standard output. */
-    private record Link(Process process, InputStream said) {}
+    private record Link(Process process, InputStream output) {}
 
-    private SshConnection(List<String> command, Path folder, ServerSocketChannel server) {
+    private SshConnection(List<String> command, Path directory, ServerSocketChannel server) {
         this.command = command;
-        this.folder = folder;
+        this.directory = directory;
         this.server = server;
         this.first = Optional.empty();
     }
@@ -62,15 +62,15 @@ final class SshConnection implements AutoCloseable {
      */
     static SshConnection open(List<String> command) throws ClusterException, InterruptedException {
         try {
-            var folder = Files.createTempDirectory("stackctl-ssh");
-            var socket = folder.resolve("socket");
+            var directory = Files.createTempDirectory("stackctl-ssh");
+            var socket = directory.resolve("socket");
             // Commands that follow a stream end with Ctrl-C and close nothing. Files are deleted in reverse order of
             // registration.
-            folder.toFile().deleteOnExit();
+            directory.toFile().deleteOnExit();
             socket.toFile().deleteOnExit();
             var server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
             server.bind(UnixDomainSocketAddress.of(socket));
-            var connection = new SshConnection(command, folder, server);
+            var connection = new SshConnection(command, directory, server);
             try {
                 connection.first = Optional.of(connection.begin());
             } catch (ClusterException | InterruptedException | IOException failed) {
@@ -86,7 +86,7 @@ final class SshConnection implements AutoCloseable {
 
     /** The socket to which gRPC connects. */
     HostAddress.Unix socket() {
-        return new HostAddress.Unix(folder.resolve("socket"));
+        return new HostAddress.Unix(directory.resolve("socket"));
     }
 
     private Link begin() throws ClusterException, IOException, InterruptedException {
@@ -97,25 +97,25 @@ final class SshConnection implements AutoCloseable {
             processes.add(process);
         }
         try {
-            return heard(process);
+            return awaitFirstByte(process);
         } catch (ClusterException | IOException | InterruptedException failed) {
             end(process);
             throw failed;
         }
     }
 
-    private Link heard(Process process) throws ClusterException, IOException, InterruptedException {
-        var said = new PushbackInputStream(process.getInputStream());
-        var heard = new CompletableFuture<Integer>();
+    private Link awaitFirstByte(Process process) throws ClusterException, IOException, InterruptedException {
+        var output = new PushbackInputStream(process.getInputStream());
+        var received = new CompletableFuture<Integer>();
         Thread.ofVirtual().name("ssh-first-byte").start(() -> {
             try {
-                heard.complete(said.read());
+                received.complete(output.read());
             } catch (IOException broken) {
-                heard.complete(-1);
+                received.complete(-1);
             }
         });
-        int byteHeard = await(heard, process);
-        if (byteHeard < 0) {
+        int firstByte = await(received, process);
+        if (firstByte < 0) {
             process.waitFor(1, TimeUnit.SECONDS);
             if (!process.isAlive() && process.exitValue() == NOT_FOUND) {
                 throw new ClusterException(
@@ -129,20 +129,20 @@ final class SshConnection implements AutoCloseable {
                     String.join(" ", command) + " did not reach a daemon"
                             + (process.isAlive() ? "" : ": it exited with code " + process.exitValue()));
         }
-        said.unread(byteHeard);
-        return new Link(process, said);
+        output.unread(firstByte);
+        return new Link(process, output);
     }
 
-    private static int await(CompletableFuture<Integer> heard, Process process)
+    private static int await(CompletableFuture<Integer> received, Process process)
             throws ClusterException, InterruptedException {
         try {
             // The user may first have to answer ssh's prompts.
-            return heard.get(Limits.SSH_ANSWER.toMillis(), TimeUnit.MILLISECONDS);
+            return received.get(Limits.SSH_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException late) {
             process.destroy();
             throw new ClusterException(
                     Reason.UNREACHABLE,
-                    "no response from the daemon over ssh within " + Limits.SSH_ANSWER.toSeconds() + " s");
+                    "no response from the daemon over ssh within " + Limits.SSH_TIMEOUT.toSeconds() + " s");
         } catch (ExecutionException impossible) {
             throw new IllegalStateException("unexpected failure while reading the first byte from ssh", impossible);
         }
@@ -183,7 +183,7 @@ final class SshConnection implements AutoCloseable {
                 copy(Channels.newInputStream(dialled), link.process.getOutputStream());
                 link.process.destroy();
             });
-            copy(link.said, Channels.newOutputStream(dialled));
+            copy(link.output, Channels.newOutputStream(dialled));
             link.process.destroy();
             dialled.close();
             up.join();
@@ -230,8 +230,8 @@ final class SshConnection implements AutoCloseable {
         running.forEach(Process::destroy);
         try {
             server.close();
-            Files.deleteIfExists(folder.resolve("socket"));
-            Files.deleteIfExists(folder);
+            Files.deleteIfExists(directory.resolve("socket"));
+            Files.deleteIfExists(directory);
         } catch (IOException _) {
             // The system eventually cleans up its temporary directory.
         }

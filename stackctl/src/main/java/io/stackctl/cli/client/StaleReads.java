@@ -16,31 +16,31 @@ import java.util.function.Consumer;
 
 /** Asks the connected manager to answer each call from its own state, and reports how stale the response is. */
 final class StaleReads implements ClientInterceptor {
-    private final Consumer<String> told;
+    private final Consumer<String> notices;
     private final AtomicBoolean once = new AtomicBoolean();
 
-    StaleReads(Consumer<String> told) {
-        this.told = told;
+    StaleReads(Consumer<String> notices) {
+        this.notices = notices;
     }
 
     @Override
     public <Q, R> ClientCall<Q, R> interceptCall(MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
         var call = next.newCall(method, options);
         // A daemon's responses about itself are never stale.
-        return ControlGrpc.SERVICE_NAME.equals(method.getServiceName()) ? asking(call) : call;
+        return ControlGrpc.SERVICE_NAME.equals(method.getServiceName()) ? withStaleHeader(call) : call;
     }
 
-    private <Q, R> ClientCall<Q, R> asking(ClientCall<Q, R> call) {
+    private <Q, R> ClientCall<Q, R> withStaleHeader(ClientCall<Q, R> call) {
         return new SimpleForwardingClientCall<>(call) {
             @Override
             public void start(Listener<R> listener, Metadata headers) {
-                headers.put(StaleRead.ASKED, "yes");
+                headers.put(StaleRead.REQUESTED, "yes");
                 super.start(
                         new SimpleForwardingClientCallListener<>(listener) {
                             @Override
-                            public void onHeaders(Metadata answered) {
-                                tell(answered);
-                                super.onHeaders(answered);
+                            public void onHeaders(Metadata responseHeaders) {
+                                report(responseHeaders);
+                                super.onHeaders(responseHeaders);
                             }
                         },
                         headers);
@@ -48,12 +48,12 @@ final class StaleReads implements ClientInterceptor {
         };
     }
 
-    private void tell(Metadata answered) {
-        var revision = answered.get(StaleRead.REVISION);
-        var age = answered.get(StaleRead.AGE_MILLIS);
-        var manager = answered.get(StaleRead.MANAGER);
+    private void report(Metadata responseHeaders) {
+        var revision = responseHeaders.get(StaleRead.REVISION);
+        var age = responseHeaders.get(StaleRead.AGE_MILLIS);
+        var manager = responseHeaders.get(StaleRead.MANAGER);
         if (revision != null && age != null && once.compareAndSet(false, true)) {
-            told.accept("revision " + revision + " as seen by manager " + manager + "; " + age(age));
+            notices.accept("revision " + revision + " as seen by manager " + manager + "; " + age(age));
         }
     }
 

@@ -323,13 +323,13 @@ public final class SwarmClient {
      * @param root the new root certificate in PEM format; empty if the daemon does not report it
      * @param certificate the caller's new client certificate; empty if none was requested or issued
      */
-    public record Begun(String root, Optional<CertificateClient.Issued> certificate) {}
+    public record RotationStarted(String root, Optional<CertificateClient.Issued> certificate) {}
 
     /**
      * Starts a rotation; {@link #cluster()} reports its progress. {@code own} requests a replacement for the caller's
      * client certificate, which becomes invalid together with the current root.
      */
-    public Begun rotateRoot(NextRoot next, Optional<CertificateClient.CertificateRequest> own)
+    public RotationStarted rotateRoot(NextRoot next, Optional<CertificateClient.CertificateRequest> own)
             throws ClusterException, InterruptedException {
         var request = RotateRootRequest.newBuilder()
                 .setRequestId(newRequestId())
@@ -340,7 +340,7 @@ public final class SwarmClient {
         own.map(CertificateClient.CertificateRequest::message).ifPresent(request::setClient);
         return Calls.retried(() -> {
             var reply = control().rotateRoot(request.build());
-            return new Begun(
+            return new RotationStarted(
                     reply.getRoot(),
                     reply.hasClient() ? Optional.of(own.orElseThrow().issued(reply.getClient())) : Optional.empty());
         });

@@ -78,14 +78,14 @@ final class TcpConnection {
                     .eventLoopGroup(thread.group())
                     .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) Limits.TCP_CONNECT.toMillis())
                     .keepAliveTime(Limits.KEEP_ALIVE.toSeconds(), TimeUnit.SECONDS)
-                    .keepAliveTimeout(Limits.KEEP_ALIVE_ANSWER.toSeconds(), TimeUnit.SECONDS)
+                    .keepAliveTimeout(Limits.KEEP_ALIVE_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
                     // Connect directly, as nodes do, ignoring the host's proxy settings.
                     .proxyDetector(_ -> null)
                     .sslContext(tls)
                     .overrideAuthority(ANY_MANAGER)
-                    .maxInboundMessageSize(Limits.ANSWER_BYTES)
+                    .maxInboundMessageSize(Limits.RESPONSE_BYTES)
                     .maxInboundMetadataSize(MetadataLimit.BYTES)
-                    .intercept(MetadataLimit.told(), ReaderFormat.told())
+                    .intercept(MetadataLimit.announcer(), ReaderFormat.announcer())
                     .build();
         } catch (SSLException e) {
             throw new IllegalStateException("cannot set up TLS", e);

@@ -64,13 +64,13 @@ final class UnixConnection {
             return text + "permission denied. Run the command as root or as a member of the docker group";
         }
         if (!Files.exists(host.socket())) {
-            return text + "no daemon is running. " + DaemonHint.ofThisMachine().text();
+            return text + "no daemon is running. " + DaemonHint.ofThisHost().text();
         }
         String reason = String.valueOf(failure.getMessage());
         return text
                 + (reason.toLowerCase(Locale.ROOT).contains("refused")
                         ? "the daemon is not running. "
-                                + DaemonHint.ofThisMachine().text()
+                                + DaemonHint.ofThisHost().text()
                         : reason);
     }
 
@@ -81,11 +81,11 @@ final class UnixConnection {
     static ManagedChannel quick(HostAddress.Unix host, ConnectionThread thread) {
         return new LocalChannel(
                 host.socket(),
-                Limits.ANSWER_BYTES,
+                Limits.RESPONSE_BYTES,
                 MetadataLimit.BYTES,
                 () -> open(host, thread),
-                MetadataLimit.told(),
-                ReaderFormat.told());
+                MetadataLimit.announcer(),
+                ReaderFormat.announcer());
     }
 
     static void silence() {
@@ -101,9 +101,9 @@ final class UnixConnection {
                 .eventLoopGroup(thread.group())
                 .overrideAuthority("localhost")
                 .usePlaintext()
-                .maxInboundMessageSize(Limits.ANSWER_BYTES)
+                .maxInboundMessageSize(Limits.RESPONSE_BYTES)
                 .maxInboundMetadataSize(MetadataLimit.BYTES)
-                .intercept(MetadataLimit.told(), ReaderFormat.told())
+                .intercept(MetadataLimit.announcer(), ReaderFormat.announcer())
                 .build();
     }
 }

@@ -33,13 +33,13 @@ import java.util.stream.Collectors;
  */
 final class WaitNotice implements ClientInterceptor {
     private final Channel plain;
-    private final Consumer<String> told;
+    private final Consumer<String> notices;
     private Optional<Thread> watch = Optional.empty();
 
     /** {@code plain} is a channel to the same daemon, without the commands' interceptors. */
-    WaitNotice(Channel plain, Consumer<String> told) {
+    WaitNotice(Channel plain, Consumer<String> notices) {
         this.plain = plain;
-        this.told = told;
+        this.notices = notices;
     }
 
     @Override
@@ -56,9 +56,9 @@ final class WaitNotice implements ClientInterceptor {
                 super.start(
                         new SimpleForwardingClientCallListener<>(listener) {
                             @Override
-                            public void onHeaders(Metadata answered) {
+                            public void onHeaders(Metadata responseHeaders) {
                                 end();
-                                super.onHeaders(answered);
+                                super.onHeaders(responseHeaders);
                             }
 
                             @Override
@@ -95,12 +95,12 @@ final class WaitNotice implements ClientInterceptor {
         long began = System.nanoTime();
         try {
             // Poll less and less often, because the logs of a quiet service may be followed for days.
-            for (var pause = Limits.WAIT_LOOK; true; pause = pause.multipliedBy(2)) {
+            for (var pause = Limits.WAIT_BEFORE_DIAGNOSIS; true; pause = pause.multipliedBy(2)) {
                 TimeUnit.NANOSECONDS.sleep(pause.toNanos());
-                var trouble = trouble();
-                if (trouble.isPresent()) {
-                    TimeUnit.NANOSECONDS.sleep(Limits.WAIT_TOLD.toNanos() - (System.nanoTime() - began));
-                    told.accept(trouble.get());
+                var problem = problem();
+                if (problem.isPresent()) {
+                    TimeUnit.NANOSECONDS.sleep(Limits.WAIT_BEFORE_NOTICE.toNanos() - (System.nanoTime() - began));
+                    notices.accept(problem.get());
                     return;
                 }
             }
@@ -113,10 +113,10 @@ final class WaitNotice implements ClientInterceptor {
      * Returns empty if the managers can make progress or their state is unknown. The call is then slow for another
      * reason.
      */
-    private Optional<String> trouble() {
+    private Optional<String> problem() {
         try {
             return mayDiagnose()
-                    ? trouble(control()
+                    ? problem(control()
                             .diagnose(DiagnoseRequest.newBuilder().setDepth(1).build()))
                     : Optional.empty();
         } catch (StatusRuntimeException silent) {
@@ -128,7 +128,7 @@ final class WaitNotice implements ClientInterceptor {
     private boolean mayDiagnose() {
         try {
             return !control()
-                    .withInterceptors(new StaleReads(_ -> {}), ReaderFormat.told())
+                    .withInterceptors(new StaleReads(_ -> {}), ReaderFormat.announcer())
                     .listNodes(
                             ListNodesRequest.newBuilder().setManagersOnly(true).build())
                     .hasCallerGrant();
@@ -142,7 +142,7 @@ final class WaitNotice implements ClientInterceptor {
         return ControlGrpc.newBlockingStub(plain).withDeadlineAfter(Limits.CALL.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    static Optional<String> trouble(DiagnoseReply reply) {
+    static Optional<String> problem(DiagnoseReply reply) {
         var silent = reply.getOthersList().stream()
                 .filter(other -> !other.hasReply())
                 .toList();

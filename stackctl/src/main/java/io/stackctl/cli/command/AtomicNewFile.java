@@ -55,8 +55,8 @@ public final class AtomicNewFile implements AutoCloseable {
         // Use a link, because a move would replace a file created in the meantime.
         Files.createLink(place, unfinished);
         Files.delete(unfinished);
-        try (var folder = FileChannel.open(place.resolveSibling("."), StandardOpenOption.READ)) {
-            folder.force(true);
+        try (var directory = FileChannel.open(place.resolveSibling("."), StandardOpenOption.READ)) {
+            directory.force(true);
         }
     }
 

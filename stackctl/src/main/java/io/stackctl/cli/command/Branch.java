@@ -6,10 +6,10 @@ import java.util.concurrent.Callable;
 import java.util.function.Function;
 
 /** A command or a group of commands. The first name is the primary name; the others are aliases. */
-public record Branch(List<String> names, Function<CommandContext, Object> maker, List<Branch> children) {
+public record Branch(List<String> names, Function<CommandContext, Object> factory, List<Branch> children) {
     /** A command. */
-    public static Branch leaf(Function<CommandContext, Object> maker, String... names) {
-        return new Branch(List.of(names), maker, List.of());
+    public static Branch leaf(Function<CommandContext, Object> factory, String... names) {
+        return new Branch(List.of(names), factory, List.of());
     }
 
     /** A group of commands. Run without a subcommand, it prints its help. */
@@ -18,7 +18,7 @@ public record Branch(List<String> names, Function<CommandContext, Object> maker,
     }
 
     /** Instantiates the command; empty if it is defined by a {@code CommandSpec} rather than by its class alone. */
-    public Optional<Callable<?>> made(CommandContext context) {
-        return maker.apply(context) instanceof Callable<?> command ? Optional.of(command) : Optional.empty();
+    public Optional<Callable<?>> instantiate(CommandContext context) {
+        return factory.apply(context) instanceof Callable<?> command ? Optional.of(command) : Optional.empty();
     }
 }

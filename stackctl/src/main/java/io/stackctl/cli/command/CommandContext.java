@@ -33,8 +33,8 @@ public record CommandContext(
     }
 
     public ClusterClient connect() throws CommandException, ClusterException, InterruptedException {
-        var client = connector.connect(host()).telling(this::tell);
-        return globals.stale ? client.stale(this::tell) : client;
+        var client = connector.connect(host()).withWaitNotices(this::printNotice);
+        return globals.stale ? client.stale(this::printNotice) : client;
     }
 
     public HostAddress host() throws CommandException {
@@ -51,8 +51,8 @@ public record CommandContext(
         return NamedContexts.of(environment);
     }
 
-    public boolean colour() {
-        return terminal.colour(globals.colour, environment);
+    public boolean color() {
+        return terminal.color(globals.color, environment);
     }
 
     /** Returns a writer for workflow commands if the CLI runs under a CI runner that reads them. */
@@ -71,14 +71,14 @@ public record CommandContext(
         terminal.out().println(line);
     }
 
-    /** Like {@link #tell}, for text that may contain the CLI's own color sequences. */
-    public void tellInColour(String text) {
+    /** Like {@link #printNotice}, for text that may contain the CLI's own color sequences. */
+    public void printColoredNotice(String text) {
         terminal.out().flush();
         terminal.err().writeBytes((TerminalText.escapeKeepingColours(text) + "\n").getBytes(StandardCharsets.UTF_8));
     }
 
     /** Prints a warning or progress message to stderr. */
-    public void tell(String line) {
+    public void printNotice(String line) {
         terminal.out().flush();
         terminal.err().println(line);
     }

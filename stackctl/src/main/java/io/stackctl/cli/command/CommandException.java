@@ -9,25 +9,25 @@ public final class CommandException extends Exception {
 
     private final ExitCode code;
 
-    private final boolean coloured;
+    private final boolean colored;
 
     CommandException(ExitCode code, String message) {
         this(code, message, false);
     }
 
-    private CommandException(ExitCode code, String message, boolean coloured) {
+    private CommandException(ExitCode code, String message, boolean colored) {
         super(message);
         this.code = code;
-        this.coloured = coloured;
+        this.colored = colored;
     }
 
     /** An error whose message may contain the CLI's own color sequences. */
-    public static CommandException colouredError(String message) {
+    public static CommandException coloredError(String message) {
         return new CommandException(ExitCode.ERROR, message, true);
     }
 
-    public boolean coloured() {
-        return coloured;
+    public boolean colored() {
+        return colored;
     }
 
     public static CommandException error(String message) {

@@ -6,28 +6,28 @@ import java.util.Locale;
 
 /** Asks before data is deleted or given up. */
 public final class Confirmation {
-    private static final int ANSWER_BYTES = 64;
+    private static final int RESPONSE_BYTES = 64;
 
     private Confirmation() {}
 
     /** Prints the text, reads a line from stdin, and fails unless that is yes. */
     public static void require(CommandContext context, String text) throws CommandException {
-        context.tell(text);
+        context.printNotice(text);
         context.terminal().err().print("Are you sure you want to continue? [y/N] ");
         context.terminal().flush();
-        var answer = new StringBuilder();
+        var input = new StringBuilder();
         try {
             var in = context.terminal().in();
-            for (int next = in.read(); next >= 0 && next != '\n' && answer.length() < ANSWER_BYTES; next = in.read()) {
-                answer.append((char) next);
+            for (int next = in.read(); next >= 0 && next != '\n' && input.length() < RESPONSE_BYTES; next = in.read()) {
+                input.append((char) next);
             }
         } catch (IOException _) {
-            answer.setLength(0);
+            input.setLength(0);
         }
         if (!context.terminal().inIsTerminal()) {
-            context.tell("");
+            context.printNotice("");
         }
-        if (!List.of("y", "yes").contains(answer.toString().strip().toLowerCase(Locale.ROOT))) {
+        if (!List.of("y", "yes").contains(input.toString().strip().toLowerCase(Locale.ROOT))) {
             throw CommandException.error("not confirmed, so nothing was changed; use --yes to skip the question");
         }
     }

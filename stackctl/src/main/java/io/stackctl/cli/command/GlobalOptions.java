@@ -42,7 +42,7 @@ public final class GlobalOptions {
             scope = ScopeType.INHERIT,
             paramLabel = "WHEN",
             description = "When to color output: auto, always or never (default: auto)")
-    ColorChoice colour = ColorChoice.AUTO;
+    ColorChoice color = ColorChoice.AUTO;
 
     @Option(
             names = "--stale",

@@ -9,13 +9,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 public final class Interruption implements AutoCloseable {
     private final AtomicBoolean over = new AtomicBoolean();
 
-    /** Runs {@code say} on another thread if the process is terminated before {@link #close}. */
-    public Interruption(Runnable say) {
+    /** Runs {@code report} on another thread if the process is terminated before {@link #close}. */
+    public Interruption(Runnable report) {
         Runtime.getRuntime()
                 .addShutdownHook(new Thread(
                         () -> {
                             if (over.compareAndSet(false, true)) {
-                                say.run();
+                                report.run();
                             }
                         },
                         "stackctl-interrupted"));

@@ -7,10 +7,10 @@ public final class Limits {
     private Limits() {}
 
     /** The interval between two samples of the managers' replication progress. */
-    public static final Duration DIAGNOSIS_LOOK = Duration.ofSeconds(1);
+    public static final Duration DIAGNOSIS_SAMPLE_INTERVAL = Duration.ofSeconds(1);
 
     /** The poll interval during a root CA rotation. */
-    public static final Duration ROTATION_LOOK = Duration.ofMillis(500);
+    public static final Duration ROTATION_POLL = Duration.ofMillis(500);
 
     /** The default timeout for a deploy or a removal. */
     public static final Duration WAIT = Duration.ofMinutes(10);
@@ -22,7 +22,7 @@ public final class Limits {
     public static final Duration LEAVE_NOTICE = Duration.ofSeconds(5);
 
     /** The poll interval while a node drains. */
-    public static final Duration DRAIN_LOOK = Duration.ofMillis(500);
+    public static final Duration DRAIN_POLL = Duration.ofMillis(500);
 
     /** The default wait for a stack's lock, which matches the lock holder's default timeout. */
     public static final Duration LOCK_WAIT = WAIT;
@@ -46,13 +46,13 @@ public final class Limits {
     public static final int PASSPHRASE_BYTES = 4096;
 
     /** The interval at which a task's state is polled while it produces no output. */
-    public static final Duration TASK_LOOK = Duration.ofMillis(500);
+    public static final Duration TASK_POLL = Duration.ofMillis(500);
 
     /** How long the terminal width is cached. */
     static final Duration WIDTH_AGE = Duration.ofSeconds(1);
 
     /** The timeout for {@code stty} to report the terminal size. */
-    static final Duration WIDTH_ANSWER = Duration.ofSeconds(1);
+    static final Duration STTY_TIMEOUT = Duration.ofSeconds(1);
 
     /**
      * The timeout for {@code stty} to change terminal modes. It is generous so that a busy host does not leave the

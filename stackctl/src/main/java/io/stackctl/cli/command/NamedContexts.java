@@ -26,10 +26,10 @@ public final class NamedContexts {
     private static final String SUFFIX = ".properties";
     private static final String CURRENT = "current";
 
-    private final Path folder;
+    private final Path directory;
 
-    private NamedContexts(Path folder) {
-        this.folder = folder;
+    private NamedContexts(Path directory) {
+        this.directory = directory;
     }
 
     /** A named connection to a cluster. {@code description} may be empty. */
@@ -88,7 +88,7 @@ public final class NamedContexts {
     }
 
     private List<String> names() throws CommandException {
-        var contexts = folder.resolve("contexts");
+        var contexts = directory.resolve("contexts");
         if (!Files.isDirectory(contexts)) {
             return List.of(DEFAULT);
         }
@@ -173,7 +173,7 @@ public final class NamedContexts {
 
     /** Returns the name selected with {@code context use}, even if that context no longer exists. */
     public String current() throws CommandException {
-        var file = folder.resolve(CURRENT);
+        var file = directory.resolve(CURRENT);
         try {
             var name = Optional.of(Files.readString(file).strip()).filter(text -> !text.isEmpty());
             return name.orElse(DEFAULT);
@@ -186,7 +186,7 @@ public final class NamedContexts {
 
     public void use(String name) throws CommandException {
         find(name);
-        write(folder.resolve(CURRENT), name + "\n");
+        write(directory.resolve(CURRENT), name + "\n");
     }
 
     public static void check(String name) throws CommandException {
@@ -200,16 +200,16 @@ public final class NamedContexts {
     }
 
     private Path file(String name) {
-        return folder.resolve("contexts").resolve(name + SUFFIX);
+        return directory.resolve("contexts").resolve(name + SUFFIX);
     }
 
     private Path certificate(String name) {
-        return folder.resolve("contexts").resolve(name + ".pem");
+        return directory.resolve("contexts").resolve(name + ".pem");
     }
 
     /** The file that caches the manager addresses last reported by the cluster. */
     private Path managers(String name) {
-        return folder.resolve("contexts").resolve(name + ".managers");
+        return directory.resolve("contexts").resolve(name + ".managers");
     }
 
     /** Writes the file atomically, with owner-only permissions from the start. */

@@ -35,7 +35,7 @@ public record NodeNames(List<Node> found, List<String> problems) {
     }
 
     /** Fails with the collected errors. Call it after printing the nodes that were found. */
-    public void tellProblems(CommandContext context) throws CommandException {
+    public void failOnErrors(CommandContext context) throws CommandException {
         if (!problems.isEmpty()) {
             context.terminal().flush();
             throw CommandException.error(String.join("\n", problems));

@@ -12,16 +12,16 @@ public final class PeriodicNotice implements AutoCloseable {
      * Starts printing.
      *
      * @param first the delay before the first message; each later delay is twice the previous one
-     * @param words builds the message from the elapsed time
+     * @param message builds the message from the elapsed time
      */
-    public PeriodicNotice(CommandContext context, Duration first, Function<Duration, String> words) {
+    public PeriodicNotice(CommandContext context, Duration first, Function<Duration, String> message) {
         this.thread = Thread.ofVirtual().name("wait-words").start(() -> {
             try {
                 var waited = Duration.ZERO;
                 for (var pause = first; true; pause = pause.multipliedBy(2)) {
                     TimeUnit.NANOSECONDS.sleep(pause.toNanos());
                     waited = waited.plus(pause);
-                    context.tell(words.apply(waited));
+                    context.printNotice(message.apply(waited));
                 }
             } catch (InterruptedException _) {
                 // The wait is over.

@@ -40,7 +40,7 @@ public final class RawTerminal implements AutoCloseable {
 
     /** Returns the rows and columns, or empty if they are unknown. */
     public static Optional<Size> size() {
-        return stty(Limits.WIDTH_ANSWER, "size")
+        return stty(Limits.STTY_TIMEOUT, "size")
                 .filter(size -> size.matches("[1-9]\\d{0,4} [1-9]\\d{0,4}"))
                 .map(size -> size.split(" ", -1))
                 .map(size -> new Size(Integer.parseInt(size[0]), Integer.parseInt(size[1])));

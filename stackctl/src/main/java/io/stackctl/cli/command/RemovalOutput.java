@@ -8,7 +8,7 @@ import java.util.List;
 public final class RemovalOutput {
     private RemovalOutput() {}
 
-    public static void tell(CommandContext context, List<RemovedContent> results) throws CommandException {
+    public static void printResult(CommandContext context, List<RemovedContent> results) throws CommandException {
         var errors = new ArrayList<String>();
         for (var result : results) {
             if (result.error().isPresent()) {

@@ -54,14 +54,14 @@ public final class TaskListOptions {
             var rows = TaskRows.of(tasks, exact, options);
             // With every output format: the listed states are not being acted on.
             ServiceState.quarantines(tasks.services())
-                    .forEach(quarantine -> context.tell("WARNING: " + quarantine.explanation()));
+                    .forEach(quarantine -> context.printNotice("WARNING: " + quarantine.explanation()));
             if (output instanceof Output.Table(var template) && template.isEmpty() && !quiet.quiet) {
                 TaskRows.warnings(tasks, exact, options)
-                        .forEach(warning -> context.tell("WARNING: " + warning.names() + ": " + warning.text()));
-                OutOfSyncNodes.warnings(tasks.nodes()).forEach(context::tell);
-                NodeConditions.warnings(tasks.nodes(), tasks.services()).forEach(context::tell);
-                HeldUpdates.notes(tasks.services()).forEach(context::tell);
-                NextRuns.notes(tasks.services(), context.clock().instant()).forEach(context::tell);
+                        .forEach(warning -> context.printNotice("WARNING: " + warning.names() + ": " + warning.text()));
+                OutOfSyncNodes.warnings(tasks.nodes()).forEach(context::printNotice);
+                NodeConditions.warnings(tasks.nodes(), tasks.services()).forEach(context::printNotice);
+                HeldUpdates.notes(tasks.services()).forEach(context::printNotice);
+                NextRuns.notes(tasks.services(), context.clock().instant()).forEach(context::printNotice);
             }
             return rows.isEmpty() ? "" : listing.print(rows);
         };

@@ -63,7 +63,7 @@ public record Terminal(PrintStream out, PrintStream err, InputStream in, boolean
     }
 
     /** Whether to color stderr. {@code auto} depends on the terminal, NO_COLOR and TERM. */
-    boolean colour(ColorChoice choice, Map<String, String> environment) {
+    boolean color(ColorChoice choice, Map<String, String> environment) {
         return switch (choice) {
             case ALWAYS -> true;
             case NEVER -> false;

@@ -8,7 +8,7 @@ public final class TerminalWidth {
     public static final int USUAL = 80;
 
     private int columns = USUAL;
-    private long asked = System.nanoTime() - Limits.WIDTH_AGE.toNanos();
+    private long requestedAt = System.nanoTime() - Limits.WIDTH_AGE.toNanos();
 
     /** Returns the width to wrap stdout to. On a terminal, {@code COLUMNS} overrides the window's size. */
     public static int ofOutput(CommandContext context) {
@@ -16,19 +16,19 @@ public final class TerminalWidth {
             return USUAL;
         }
         var columns = context.environment().getOrDefault("COLUMNS", "");
-        return columns.matches("[1-9]\\d{0,3}") ? Integer.parseInt(columns) : ask();
+        return columns.matches("[1-9]\\d{0,3}") ? Integer.parseInt(columns) : query();
     }
 
     public int columns() {
-        if (System.nanoTime() - asked >= Limits.WIDTH_AGE.toNanos()) {
-            columns = ask();
-            asked = System.nanoTime();
+        if (System.nanoTime() - requestedAt >= Limits.WIDTH_AGE.toNanos()) {
+            columns = query();
+            requestedAt = System.nanoTime();
         }
         return columns;
     }
 
     /** Falls back to the default width if there is no terminal. */
-    private static int ask() {
+    private static int query() {
         return RawTerminal.size().map(Size::columns).orElse(USUAL);
     }
 }

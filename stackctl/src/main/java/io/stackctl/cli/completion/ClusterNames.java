@@ -16,7 +16,7 @@ import java.util.Optional;
 
 /** Looks up the names of existing objects for completion. */
 public final class ClusterNames {
-    private static final Map<String, Question> QUESTIONS = Map.of(
+    private static final Map<String, NameQuery> QUERIES = Map.of(
             "STACK",
             client -> client.stacks().stream().map(one -> one.stack().name()).toList(),
             "SERVICE",
@@ -40,8 +40,8 @@ public final class ClusterNames {
 
     private final CommandContext context;
 
-    private interface Question {
-        List<String> ask(ClusterClient client) throws ClusterException, InterruptedException;
+    private interface NameQuery {
+        List<String> query(ClusterClient client) throws ClusterException, InterruptedException;
     }
 
     public ClusterNames(CommandContext context) {
@@ -61,7 +61,7 @@ public final class ClusterNames {
      */
     public List<String> of(String label) {
         try {
-            return ask(label).stream().distinct().sorted().toList();
+            return query(label).stream().distinct().sorted().toList();
         } catch (CommandException | ClusterException silent) {
             return List.of();
         } catch (InterruptedException ended) {
@@ -70,16 +70,16 @@ public final class ClusterNames {
         }
     }
 
-    private List<String> ask(String label) throws CommandException, ClusterException, InterruptedException {
+    private List<String> query(String label) throws CommandException, ClusterException, InterruptedException {
         if (label.equals("CONTEXT")) {
             return context.contexts().all().stream().map(NamedContext::name).toList();
         }
-        var question = QUESTIONS.get(label);
-        if (question == null) {
+        var query = QUERIES.get(label);
+        if (query == null) {
             return List.of();
         }
         try (var client = context.connect()) {
-            return question.ask(client);
+            return query.query(client);
         }
     }
 }

@@ -22,7 +22,7 @@ public final class Completion {
      */
     static final String FILES = ":files";
 
-    static final String FOLDERS = ":folders";
+    static final String DIRECTORIES = ":folders";
 
     private final String typed;
     private final Function<String, List<String>> names;
@@ -45,7 +45,7 @@ public final class Completion {
     public static List<Candidate> of(
             CommandLine line, List<String> before, String typed, Function<String, List<String>> names) {
         var completion = new Completion(typed, names);
-        completion.find(CursorContext.behind(before, line));
+        completion.find(CursorContext.after(before, line));
         return List.copyOf(completion.found);
     }
 
@@ -89,10 +89,10 @@ public final class Completion {
 
     /** {@code prefix} precedes the value within the same word. */
     private void values(ArgSpec argument, String prefix) {
-        words(argument).forEach(word -> {
+        candidates(argument).forEach(word -> {
             switch (word) {
                 case "FILE", "file" -> found.add(new Candidate(FILES, ""));
-                case "DIR" -> found.add(new Candidate(FOLDERS, ""));
+                case "DIR" -> found.add(new Candidate(DIRECTORIES, ""));
                 default -> {
                     if (word.equals(word.toLowerCase(Locale.ROOT))) {
                         add(prefix + word, "");
@@ -104,7 +104,7 @@ public final class Completion {
         });
     }
 
-    private static Stream<String> words(ArgSpec argument) {
+    private static Stream<String> candidates(ArgSpec argument) {
         if (argument.type() == boolean.class) {
             return Stream.of("true", "false");
         }

@@ -20,8 +20,8 @@ import picocli.CommandLine.ParseResult;
  * @param lost whether an earlier word was not recognized
  */
 record CursorContext(CommandSpec command, int arguments, Optional<OptionSpec> waiting, boolean free, boolean lost) {
-    static CursorContext behind(List<String> words, CommandLine line) {
-        forgive(line);
+    static CursorContext after(List<String> words, CommandLine line) {
+        collectErrors(line);
         var read = line.parseArgs(words.toArray(String[]::new));
         while (read.hasSubcommand()) {
             read = read.subcommand();
@@ -40,9 +40,9 @@ record CursorContext(CommandSpec command, int arguments, Optional<OptionSpec> wa
     }
 
     /** An incomplete line has errors, so the parser collects them and continues. */
-    private static void forgive(CommandLine line) {
+    private static void collectErrors(CommandLine line) {
         line.getCommandSpec().parser().collectErrors(true);
-        line.getSubcommands().values().forEach(CursorContext::forgive);
+        line.getSubcommands().values().forEach(CursorContext::collectErrors);
     }
 
     /**

@@ -226,7 +226,7 @@ final class ComposeInput {
     }
 
     /** Returns a line for each key read so far that Docker ignores but stackctl applies. */
-    List<String> nowHonoured() {
+    List<String> nowHonored() {
         return notes.stream()
                 .filter(note -> note.code() == Code.NOW_HONOURED)
                 .map(note ->
@@ -236,15 +236,14 @@ final class ComposeInput {
     }
 
     private <T> T sound(Optional<T> result, Diagnostics found) throws CommandException {
-        DiagnosticAnnotations.tell(context, found.withoutNotes());
-        String text =
-                new DiagnosticPrinter(context.colour() ? Palette.ANSI : Palette.PLAIN).print(found.withoutNotes());
+        DiagnosticAnnotations.report(context, found.withoutNotes());
+        String text = new DiagnosticPrinter(context.color() ? Palette.ANSI : Palette.PLAIN).print(found.withoutNotes());
         notes.addAll(found.notes());
         if (result.isEmpty() || found.hasErrors()) {
-            throw CommandException.colouredError(text.stripTrailing());
+            throw CommandException.coloredError(text.stripTrailing());
         }
         if (!text.isEmpty()) {
-            context.tellInColour(text.stripTrailing());
+            context.printColoredNotice(text.stripTrailing());
         }
         return result.get();
     }

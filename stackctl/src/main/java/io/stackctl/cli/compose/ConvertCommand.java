@@ -47,7 +47,8 @@ public final class ConvertCommand implements Callable<Integer> {
         var converted = input.converted(stack, file);
         context.print(EngineRequests.print(converted, file, reading.chosen()));
         if (reading.chosen() != Reading.PEER) {
-            RequestOmissions.of(converted.stack().orElseThrow()).forEach(line -> context.tell("warning: " + line));
+            RequestOmissions.of(converted.stack().orElseThrow())
+                    .forEach(line -> context.printNotice("warning: " + line));
         }
         return ExitCode.SUCCESS.number();
     }

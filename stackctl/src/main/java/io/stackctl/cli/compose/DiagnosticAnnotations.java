@@ -11,11 +11,11 @@ import io.stackctl.yaml.Span;
 final class DiagnosticAnnotations {
     private DiagnosticAnnotations() {}
 
-    static void tell(CommandContext context, Diagnostics found) {
-        context.workflow().ifPresent(commands -> found.all().forEach(diagnostic -> tell(commands, diagnostic)));
+    static void report(CommandContext context, Diagnostics found) {
+        context.workflow().ifPresent(commands -> found.all().forEach(diagnostic -> report(commands, diagnostic)));
     }
 
-    private static void tell(WorkflowCommands commands, Diagnostic diagnostic) {
+    private static void report(WorkflowCommands commands, Diagnostic diagnostic) {
         commands.annotate(
                 diagnostic.isError() ? "error" : "warning",
                 diagnostic.span().map(DiagnosticAnnotations::place),

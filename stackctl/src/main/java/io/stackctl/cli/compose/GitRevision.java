@@ -18,8 +18,10 @@ final class GitRevision {
 
     /** Returns empty outside a work tree, before the first commit, or if Git's files cannot be read. */
     static Optional<String> of(Path file) {
-        for (var folder = file.toAbsolutePath().normalize().getParent(); folder != null; folder = folder.getParent()) {
-            var git = folder.resolve(".git");
+        for (var directory = file.toAbsolutePath().normalize().getParent();
+                directory != null;
+                directory = directory.getParent()) {
+            var git = directory.resolve(".git");
             if (Files.exists(git)) {
                 try {
                     return commit(git);

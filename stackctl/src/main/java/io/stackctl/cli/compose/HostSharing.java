@@ -162,12 +162,12 @@ final class HostSharing {
 
     /** nginx-proxy reads a variable instead of a label. */
     private static boolean isDiscovered(ServiceSpec service) {
-        return service.container().labels().entrySet().stream().anyMatch(HostSharing::asksForDiscovery)
+        return service.container().labels().entrySet().stream().anyMatch(HostSharing::enablesDiscovery)
                 || service.container().command().environment().stream()
                         .anyMatch(variable -> variable.startsWith("VIRTUAL_HOST="));
     }
 
-    private static boolean asksForDiscovery(Map.Entry<String, String> label) {
+    private static boolean enablesDiscovery(Map.Entry<String, String> label) {
         return PASSIVE_LABELS.stream().noneMatch(label.getKey()::startsWith)
                 && !(label.getKey().endsWith(".enable") && label.getValue().equals("false"));
     }

@@ -68,7 +68,7 @@ public final class LocalProject {
                 || (stacks
                         && client.stacks().stream()
                                 .anyMatch(found -> found.stack().name().equals(name)))) {
-            context.tell("Using the " + (isService ? "service " : "stack ") + name
+            context.printNotice("Using the " + (isService ? "service " : "stack ") + name
                     + "; for the project's service of that name, specify " + full.get());
             return name;
         }

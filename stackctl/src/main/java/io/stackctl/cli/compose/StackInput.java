@@ -64,7 +64,7 @@ public final class StackInput {
     private boolean registryAuth;
 
     private final SortedMap<String, SourceLocation> places = new TreeMap<>();
-    private final List<String> nowHonoured = new ArrayList<>();
+    private final List<String> nowHonored = new ArrayList<>();
 
     /** The files that were read, if their images are built. */
     private Optional<ComposeFile> building = Optional.empty();
@@ -79,8 +79,8 @@ public final class StackInput {
     }
 
     /** Returns notes for the plan about keys that Docker ignores but stackctl applies, and about a project's binds. */
-    public List<String> nowHonoured() {
-        return nowHonoured;
+    public List<String> nowHonored() {
+        return nowHonored;
     }
 
     /** With {@code --project}, returns the project's name. */
@@ -90,8 +90,12 @@ public final class StackInput {
                 : Optional.empty();
     }
 
-    public Requests.Deploy question(
-            CommandContext context, String stack, boolean allowPending, String message, Requests.DeploySettings conduct)
+    public Requests.Deploy request(
+            CommandContext context,
+            String stack,
+            boolean allowPending,
+            String message,
+            Requests.DeploySettings settings)
             throws CommandException, ClusterException, InterruptedException {
         StackNames.check(stack);
         var resolve = resolveImage();
@@ -102,10 +106,10 @@ public final class StackInput {
         file.services().forEach((name, service) -> places.put(name, DiagnosticAnnotations.place(service.span())));
         locator = Optional.of(new ViolationLocator(stack, file.tree()));
         var converted = files.converted(stack, file);
-        nowHonoured.addAll(files.nowHonoured());
+        nowHonored.addAll(files.nowHonored());
         var deployed = reading == Reading.PROJECT ? deployed(context, stack, file) : DeployedBinds.NONE;
         var binds = files.binds(file, converted.stack().orElseThrow(), deployed);
-        nowHonoured.addAll(binds.listing());
+        nowHonored.addAll(binds.listing());
         large = binds.large();
         var spec = binds.stack().orElseThrow();
         if (reading == Reading.PROJECT && deployed.keepsWrites()) {
@@ -113,7 +117,7 @@ public final class StackInput {
         } else if (reading == Reading.PROJECT
                 && spec.services().stream()
                         .anyMatch(service -> !AnonymousVolumes.declared(service).isEmpty())) {
-            nowHonoured.add("WARNING: anonymous volumes are not kept until every manager is upgraded");
+            nowHonored.add("WARNING: anonymous volumes are not kept until every manager is upgraded");
         }
         var configs = contents(converted.configs());
         configs.putAll(binds.archives());
@@ -128,7 +132,7 @@ public final class StackInput {
                 message,
                 GitRevision.of(Path.of(files.names().getFirst())),
                 registryAuth ? RegistryCredentials.of(context, images(spec)) : new TreeMap<>(),
-                conduct.renewingAnonymousVolumes(renewAnonymousVolumes));
+                settings.renewingAnonymousVolumes(renewAnonymousVolumes));
     }
 
     /** Any service may have anonymous volumes, because only the nodes see those of its image. */

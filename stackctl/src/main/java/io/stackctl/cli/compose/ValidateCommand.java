@@ -65,13 +65,13 @@ public final class ValidateCommand implements Callable<Integer> {
         Optional<String> name = Optional.of(stack).filter(given -> !given.isEmpty());
         var input = new ComposeInput(context, compose, project.chosen(reading), name);
         Diagnostics found = input.check(name);
-        DiagnosticAnnotations.tell(context, found);
+        DiagnosticAnnotations.report(context, found);
         switch (output) {
             case "text" -> {
-                input.checkedBinds().forEach(context::tell);
+                input.checkedBinds().forEach(context::printNotice);
                 if (!found.all().isEmpty()) {
-                    var printer = new DiagnosticPrinter(context.colour() ? Palette.ANSI : Palette.PLAIN);
-                    context.tellInColour(printer.print(found).stripTrailing());
+                    var printer = new DiagnosticPrinter(context.color() ? Palette.ANSI : Palette.PLAIN);
+                    context.printColoredNotice(printer.print(found).stripTrailing());
                 }
             }
             case "lines" -> {

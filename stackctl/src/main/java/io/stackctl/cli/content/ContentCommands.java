@@ -12,7 +12,7 @@ public final class ContentCommands {
     private ContentCommands() {}
 
     public static List<Branch> of(ContentKind kind) {
-        String word = kind.word();
+        String word = kind.noun();
         return List.of(
                 branch(
                         List.of("create"),
@@ -47,13 +47,13 @@ public final class ContentCommands {
     private static Branch branch(
             List<String> names,
             ContentKind kind,
-            BiFunction<CommandContext, ContentKind, Object> maker,
+            BiFunction<CommandContext, ContentKind, Object> factory,
             String description,
             String... examples) {
         return new Branch(
                 names,
                 context -> {
-                    var spec = CommandSpec.forAnnotatedObject(maker.apply(context, kind));
+                    var spec = CommandSpec.forAnnotatedObject(factory.apply(context, kind));
                     spec.usageMessage()
                             .description(description)
                             .footerHeading("%nExamples:%n")

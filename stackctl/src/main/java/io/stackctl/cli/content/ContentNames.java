@@ -14,7 +14,7 @@ final class ContentNames {
     /** Returns an error such as {@code no such secret: db_pasword (did you mean db_password?)}. */
     static String missing(ContentKind kind, String name, List<StoredContent> known) {
         var names = known.stream().map(StoredContent::name).toList();
-        return "no such " + kind.word() + ": " + name
+        return "no such " + kind.noun() + ": " + name
                 + Suggestion.nearest(name, names)
                         .map(near -> " (did you mean " + near + "?)")
                         .orElse("");
@@ -27,7 +27,7 @@ final class ContentNames {
         for (var argument : List.copyOf(command.positionalParameters())) {
             command.remove(argument);
             command.addPositional(argument.toBuilder()
-                    .paramLabel(kind.word().toUpperCase(Locale.ROOT))
+                    .paramLabel(kind.noun().toUpperCase(Locale.ROOT))
                     .build());
         }
     }

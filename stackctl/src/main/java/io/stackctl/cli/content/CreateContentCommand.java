@@ -67,7 +67,7 @@ public final class CreateContentCommand implements Callable<Integer> {
         };
         if (content.size() == 0 || content.size() >= tooLarge) {
             throw CommandException.error(
-                    kind.word() + " data must be larger than 0 and less than " + tooLarge + " bytes");
+                    kind.noun() + " data must be larger than 0 and less than " + tooLarge + " bytes");
         }
         try (var client = context.connect()) {
             context.printLine(client.create(kind, new Requests.Content(name, labels(), content, templateDriver)));

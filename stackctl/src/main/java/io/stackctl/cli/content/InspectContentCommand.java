@@ -39,17 +39,17 @@ public final class InspectContentCommand implements Callable<Integer>, SpecCusto
     public Integer call() throws Exception {
         options.check();
         try (var client = context.connect()) {
-            var answer = client.contents(kind, names);
+            var response = client.contents(kind, names);
             context.print(options.print(
-                    answer.contents(),
+                    response.contents(),
                     content -> ContentDetails.of(kind, content),
                     content -> ContentDetails.pretty(kind, content)));
-            if (!answer.notFound().isEmpty()) {
+            if (!response.notFound().isEmpty()) {
                 context.terminal().flush();
                 var known = client.contents(kind, List.of()).contents();
                 throw CommandException.error(String.join(
                         "\n",
-                        answer.notFound().stream()
+                        response.notFound().stream()
                                 .map(name -> ContentNames.missing(kind, name, known))
                                 .toList()));
             }

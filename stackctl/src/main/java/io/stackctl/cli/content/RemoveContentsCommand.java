@@ -32,7 +32,7 @@ public final class RemoveContentsCommand implements Callable<Integer>, SpecCusto
     @Override
     public Integer call() throws Exception {
         try (var client = context.connect()) {
-            RemovalOutput.tell(context, client.remove(kind, names));
+            RemovalOutput.printResult(context, client.remove(kind, names));
         }
         return ExitCode.SUCCESS.number();
     }

@@ -46,7 +46,7 @@ public final class ContextCertificate {
         }
     }
 
-    boolean asks() {
+    boolean isRequested() {
         return !from.isEmpty();
     }
 
@@ -68,7 +68,7 @@ public final class ContextCertificate {
         if (from.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(made(context, GlobalOptions.parsed(from), name, life()));
+        return Optional.of(requestCertificate(context, GlobalOptions.parsed(from), name, life()));
     }
 
     private static String copied(CommandContext context, Path file) throws CommandException, ClusterException {
@@ -84,16 +84,16 @@ public final class ContextCertificate {
     }
 
     /** Requests a certificate from the manager at the address. It is named after the user and the context. */
-    static String made(CommandContext context, HostAddress by, String name, Duration life)
+    static String requestCertificate(CommandContext context, HostAddress by, String name, Duration life)
             throws ClusterException, InterruptedException {
         try (var client = context.connector().connect(by)) {
-            var issued = client.certificates().issue(wish(context, name, life));
-            context.tell(told(issued.client()));
+            var issued = client.certificates().issue(request(context, name, life));
+            context.printNotice(summary(issued.client()));
             return issued.text();
         }
     }
 
-    static CertificateClient.CertificateRequest wish(CommandContext context, String name, Duration life) {
+    static CertificateClient.CertificateRequest request(CommandContext context, String name, Duration life) {
         return new CertificateClient.CertificateRequest(name(context, name), life);
     }
 
@@ -102,7 +102,7 @@ public final class ContextCertificate {
         return user.isEmpty() ? name : user + "@" + name;
     }
 
-    public static String told(Trust.Client client) {
+    public static String summary(Trust.Client client) {
         return "client certificate " + client.name() + " (" + client.id() + ") is valid until " + client.expires();
     }
 }

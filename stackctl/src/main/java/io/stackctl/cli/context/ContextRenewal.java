@@ -29,19 +29,19 @@ public final class ContextRenewal {
         replace(before, after, life);
         try (var client = context.connector().connect(context.contexts().host(before.name()))) {
             for (var removed : client.certificates().revoke(List.of(old.id()))) {
-                removed.error().ifPresent(context::tell);
+                removed.error().ifPresent(context::printNotice);
             }
         }
     }
 
     private void replace(NamedContext before, NamedContext after, Duration life)
             throws CommandException, ClusterException, InterruptedException {
-        var made = ContextCertificate.made(context, before.host(), before.name(), life);
-        context.contexts().replace(after, Optional.of(made));
+        var created = ContextCertificate.requestCertificate(context, before.host(), before.name(), life);
+        context.contexts().replace(after, Optional.of(created));
     }
 
     /** A context and the certificate to request for it. */
-    public record PendingRenewal(NamedContext named, CertificateClient.CertificateRequest wish) {}
+    public record PendingRenewal(NamedContext named, CertificateClient.CertificateRequest request) {}
 
     /**
      * Prepares a replacement for the active context's certificate, which a root CA rotation will invalidate. The
@@ -59,7 +59,7 @@ public final class ContextRenewal {
         }
         var until = ClientCertificate.read(tcp.certificate().get()).expires();
         var life = Duration.between(context.clock().instant(), until);
-        return Optional.of(new PendingRenewal(named, ContextCertificate.wish(context, named.name(), life)));
+        return Optional.of(new PendingRenewal(named, ContextCertificate.request(context, named.name(), life)));
     }
 
     /**
@@ -71,14 +71,14 @@ public final class ContextRenewal {
         var named = context.named();
         try {
             if (issued.isEmpty()) {
-                replace(named, named, context.wish().life());
+                replace(named, named, context.request().life());
                 return true;
             }
             this.context.contexts().replace(named, Optional.of(issued.get().text()));
-            this.context.tell(ContextCertificate.told(issued.get().client()));
+            this.context.printNotice(ContextCertificate.summary(issued.get().client()));
             return true;
         } catch (ClusterException failure) {
-            this.context.tell("the client certificate of context " + named.name()
+            this.context.printNotice("the client certificate of context " + named.name()
                     + " becomes invalid with the rotation and could not be replaced: " + failure.getMessage());
             return false;
         }

@@ -61,7 +61,7 @@ public final class CreateContextCommand implements Callable<Integer> {
         }
         context.contexts().create(new NamedContexts.NamedContext(name, description, host), text);
         context.printLine(name);
-        context.tell("Successfully created context \"" + name + "\"");
+        context.printNotice("Successfully created context \"" + name + "\"");
         return ExitCode.SUCCESS.number();
     }
 }

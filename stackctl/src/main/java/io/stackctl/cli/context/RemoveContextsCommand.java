@@ -44,7 +44,7 @@ public final class RemoveContextsCommand implements Callable<Integer> {
             }
             var certificate = certificate(contexts, name);
             contexts.remove(name);
-            certificate.ifPresent(own -> context.tell("The local copy of client certificate " + own.id()
+            certificate.ifPresent(own -> context.printNotice("The local copy of client certificate " + own.id()
                     + " was deleted, but the certificate is valid until " + own.expires()
                     + "; revoke it with stackctl swarm client rm."));
             if (inUse) {

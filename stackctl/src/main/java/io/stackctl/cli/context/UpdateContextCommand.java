@@ -53,7 +53,8 @@ public final class UpdateContextCommand implements Callable<Integer> {
         var given = context.globals().host;
         var host = given.isEmpty() ? before.host() : GlobalOptions.parsed(given);
         certificate.check(context, Optional.of(host));
-        if (renew && (certificate.asks() || !context.globals().certificate.isEmpty())) {
+        if (renew
+                && (certificate.isRequested() || !context.globals().certificate.isEmpty())) {
             throw CommandException.error("--renew cannot be combined with --certificate or --certificate-from");
         }
         var after = new NamedContext(name, description.orElse(before.description()), host);
@@ -69,7 +70,7 @@ public final class UpdateContextCommand implements Callable<Integer> {
             contexts.replace(after, text);
         }
         context.printLine(name);
-        context.tell("Successfully updated context \"" + name + "\"");
+        context.printNotice("Successfully updated context \"" + name + "\"");
         return ExitCode.SUCCESS.number();
     }
 

@@ -26,11 +26,11 @@ public final class UseContextCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         context.contexts().use(name);
         context.printLine(name);
-        context.tell("Current context is now \"" + name + "\"");
+        context.printNotice("Current context is now \"" + name + "\"");
         for (var variable : new String[] {GlobalOptions.HOST_VARIABLE, GlobalOptions.CONTEXT_VARIABLE}) {
             if (!context.environment().getOrDefault(variable, "").isEmpty()) {
-                context.tell("Warning: " + variable + " environment variable overrides the active context. To use \""
-                        + name + "\", unset it.");
+                context.printNotice("Warning: " + variable
+                        + " environment variable overrides the active context. To use \"" + name + "\", unset it.");
             }
         }
         return ExitCode.SUCCESS.number();

@@ -60,10 +60,10 @@ final class ClusterSnapshot {
         return new Fields()
                 .put("id", Value.of(id))
                 .put("name", Value.of(tasks.hostname(node.id())))
-                .put("role", JsonValues.word(node.role()))
+                .put("role", JsonValues.lowerCase(node.role()))
                 .put("leader", Value.of(id.equals(members.leader())))
-                .put("state", JsonValues.word(node.status().state()))
-                .put("availability", JsonValues.word(node.availability()))
+                .put("state", JsonValues.lowerCase(node.status().state()))
+                .put("availability", JsonValues.lowerCase(node.availability()))
                 .put("message", Value.of(OutOfSyncNodes.statusMessage(node)))
                 .put("outOfSync", Value.of(Lag.of(node) != Lag.NONE))
                 .put(

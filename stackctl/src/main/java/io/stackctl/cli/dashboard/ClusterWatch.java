@@ -29,10 +29,10 @@ final class ClusterWatch implements AutoCloseable {
     private int pages;
     private volatile Responses.Tasks found = new Responses.Tasks(List.of(), Map.of(), List.of(), List.of());
     private List<Stack> stacks = List.of();
-    private Picture latest = new Picture(0, "");
+    private Snapshot latest = new Snapshot(0, "");
 
     /** A snapshot of the cluster. {@code number} increases with each snapshot. */
-    record Picture(long number, String json) {}
+    record Snapshot(long number, String json) {}
 
     ClusterWatch(ClusterClient client, InstantSource clock) {
         this.client = client;
@@ -64,14 +64,14 @@ final class ClusterWatch implements AutoCloseable {
     }
 
     /** Waits for a snapshot newer than {@code seen}. Returns empty on timeout. */
-    Optional<Picture> after(long seen, Duration limit) throws InterruptedException {
+    Optional<Snapshot> after(long seen, Duration limit) throws InterruptedException {
         long left = limit.toNanos();
         lock.lockInterruptibly();
         try {
             while (latest.number() <= seen && left > 0) {
                 left = moved.awaitNanos(left);
             }
-            return Optional.of(latest).filter(picture -> picture.number() > seen);
+            return Optional.of(latest).filter(snapshot -> snapshot.number() > seen);
         } finally {
             lock.unlock();
         }
@@ -93,11 +93,11 @@ final class ClusterWatch implements AutoCloseable {
         try {
             while (true) {
                 awaitPage();
-                long asked = System.nanoTime();
+                long requestedAt = System.nanoTime();
                 try {
-                    var next = news(known);
+                    var next = awaitRevision(known);
                     if (next.compareTo(known) > 0) {
-                        asked = System.nanoTime();
+                        requestedAt = System.nanoTime();
                         fetch();
                         known = next;
                     }
@@ -108,7 +108,7 @@ final class ClusterWatch implements AutoCloseable {
                     publish(problem(failure));
                     TimeUnit.NANOSECONDS.sleep(Limits.AGAIN.toNanos());
                 }
-                TimeUnit.NANOSECONDS.sleep(Limits.PACE.toNanos() - (System.nanoTime() - asked));
+                TimeUnit.NANOSECONDS.sleep(Limits.PACE.toNanos() - (System.nanoTime() - requestedAt));
             }
         } catch (InterruptedException _) {
             // The dashboard is shutting down.
@@ -144,7 +144,7 @@ final class ClusterWatch implements AutoCloseable {
     }
 
     /** Waits for a new revision. Falls back to polling if the manager is too old to report changes, or refuses to. */
-    private Revision news(Revision known) throws ClusterException, InterruptedException {
+    private Revision awaitRevision(Revision known) throws ClusterException, InterruptedException {
         try {
             return client.revisions().await(known);
         } catch (ClusterException failure) {
@@ -168,7 +168,7 @@ final class ClusterWatch implements AutoCloseable {
         lock.lock();
         try {
             if (!json.equals(latest.json())) {
-                latest = new Picture(latest.number() + 1, json);
+                latest = new Snapshot(latest.number() + 1, json);
                 moved.signalAll();
             }
         } finally {

@@ -16,13 +16,13 @@ final class DashboardAction {
     private DashboardAction() {}
 
     /** Returns empty for an unknown action or invalid arguments. */
-    static Optional<List<String>> commandLine(Map<String, String> asked) {
-        var name = asked.getOrDefault("name", "");
-        var number = asked.getOrDefault("number", "");
+    static Optional<List<String>> commandLine(Map<String, String> parameters) {
+        var name = parameters.getOrDefault("name", "");
+        var number = parameters.getOrDefault("number", "");
         if (!NAME.test(name)) {
             return Optional.empty();
         }
-        return switch (asked.getOrDefault("what", "")) {
+        return switch (parameters.getOrDefault("what", "")) {
             case "scale" ->
                 NUMBER.test(number)
                         ? Optional.of(List.of("service", "scale", "--detach", name + "=" + number))

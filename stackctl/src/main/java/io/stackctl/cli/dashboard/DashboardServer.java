@@ -76,7 +76,7 @@ public final class DashboardServer implements AutoCloseable {
         var http = HttpServer.create(new InetSocketAddress(loopback, port), 0);
         var dashboard = new DashboardServer(http, client, clock, commands);
         http.setExecutor(dashboard.calls);
-        http.createContext("/", dashboard::answer);
+        http.createContext("/", dashboard::handle);
         http.start();
         return dashboard;
     }
@@ -86,7 +86,7 @@ public final class DashboardServer implements AutoCloseable {
         return guard.address();
     }
 
-    private void answer(HttpExchange call) throws IOException {
+    private void handle(HttpExchange call) throws IOException {
         try (call) {
             var headers = call.getResponseHeaders();
             headers.set("Content-Security-Policy", POLICY);
@@ -115,13 +115,13 @@ public final class DashboardServer implements AutoCloseable {
             send(call, 200, file.get().type(), file.get().text());
             return;
         }
-        var asked = query(call);
-        var stack = asked.getOrDefault("stack", "");
-        var service = asked.getOrDefault("service", "");
-        var target = asked.getOrDefault("of", "");
+        var parameters = query(call);
+        var stack = parameters.getOrDefault("stack", "");
+        var service = parameters.getOrDefault("service", "");
+        var target = parameters.getOrDefault("of", "");
         switch (path) {
-            case "cluster" -> follow(call, this::cluster);
-            case "logs" -> follow(call, stream -> logs.follow(stack, target, stream));
+            case "cluster" -> stream(call, this::cluster);
+            case "logs" -> stream(call, stream -> logs.follow(stack, target, stream));
             case "excerpt" -> sendJson(call, logs.excerpt(target));
             case "history" -> sendFound(call, details.history(stack), "Stack " + stack);
             case "service" -> sendFound(call, details.service(service), "Service " + service);
@@ -130,25 +130,25 @@ public final class DashboardServer implements AutoCloseable {
             case "update" -> sendJson(call, lastUpdate.of(service));
             case "volumes" -> sendJson(call, details.volumes());
             case "networks" -> sendJson(call, details.networks());
-            case "events" -> sendJson(call, events.newest(asked));
+            case "events" -> sendJson(call, events.newest(parameters));
             case "usage" -> sendJson(call, usage.of(target));
-            case "do" -> order(call, asked);
+            case "do" -> order(call, parameters);
             default -> send(call, 404, TEXT, "Page not found.\n");
         }
     }
 
     private static Map<String, String> query(HttpExchange call) {
-        var asked = new HashMap<String, String>();
+        var parameters = new HashMap<String, String>();
         var raw = Optional.ofNullable(call.getRequestURI().getRawQuery()).orElse("");
         for (var part : raw.split("&", -1)) {
             int equals = part.indexOf('=');
             if (equals > 0) {
-                asked.put(
+                parameters.put(
                         part.substring(0, equals),
                         URLDecoder.decode(part.substring(equals + 1), StandardCharsets.UTF_8));
             }
         }
-        return asked;
+        return parameters;
     }
 
     private static void send(HttpExchange call, int status, String type, String text) throws IOException {
@@ -171,18 +171,18 @@ public final class DashboardServer implements AutoCloseable {
     }
 
     /** Writes a stream until the page is closed. */
-    private interface Following {
+    private interface StreamWriter {
         void run(EventStream stream) throws IOException, ClusterException, InterruptedException;
     }
 
-    private void follow(HttpExchange call, Following following)
+    private void stream(HttpExchange call, StreamWriter writer)
             throws IOException, ClusterException, InterruptedException {
         if (!streams.tryAcquire()) {
             send(call, 503, TEXT, "Too many dashboard pages are open. Close some and try again.\n");
             return;
         }
         try (var stream = EventStream.open(call)) {
-            following.run(stream);
+            writer.run(stream);
         } finally {
             streams.release();
         }
@@ -193,10 +193,10 @@ public final class DashboardServer implements AutoCloseable {
         try {
             long seen = 0;
             while (true) {
-                var picture = watch.after(seen, Limits.BEAT);
-                if (picture.isPresent()) {
-                    stream.send(picture.get().json());
-                    seen = picture.get().number();
+                var snapshot = watch.after(seen, Limits.BEAT);
+                if (snapshot.isPresent()) {
+                    stream.send(snapshot.get().json());
+                    seen = snapshot.get().number();
                 } else {
                     stream.beat();
                 }
@@ -206,10 +206,10 @@ public final class DashboardServer implements AutoCloseable {
         }
     }
 
-    private void order(HttpExchange call, Map<String, String> asked) throws IOException {
-        var line = DashboardAction.commandLine(asked);
+    private void order(HttpExchange call, Map<String, String> parameters) throws IOException {
+        var line = DashboardAction.commandLine(parameters);
         if (!guard.mayChange(call) || line.isEmpty()) {
-            boolean scaling = guard.mayChange(call) && "scale".equals(asked.get("what"));
+            boolean scaling = guard.mayChange(call) && "scale".equals(parameters.get("what"));
             var text = scaling ? "Enter a number of replicas.\n" : "Invalid request.\n";
             send(call, 400, TEXT, text);
             return;

@@ -111,8 +111,8 @@ final class DetailQueries {
                         "memoryReservation",
                         Value.of(spec.resources().reservation().memoryBytes()))
                 .put("parallelism", Value.of(spec.update().parallelism()))
-                .put("order", JsonValues.word(spec.order(spec.update())))
-                .put("onFailure", JsonValues.word(spec.update().onFailure()))
+                .put("order", JsonValues.lowerCase(spec.order(spec.update())))
+                .put("onFailure", JsonValues.lowerCase(spec.update().onFailure()))
                 .put(
                         "constraints",
                         Value.of(spec.placement().constraints().stream()

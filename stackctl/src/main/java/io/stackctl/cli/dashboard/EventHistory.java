@@ -55,7 +55,7 @@ final class EventHistory {
     private void fetch() throws ClusterException, InterruptedException {
         var last = Optional.ofNullable(events.peekLast());
         var since = last.map(event -> event.at().minus(Limits.EVENT_OVERLAP));
-        try (var feed = client.events(new EventFeed.Question(since, Optional.empty(), false), _ -> {})) {
+        try (var feed = client.events(new EventFeed.Query(since, Optional.empty(), false), _ -> {})) {
             for (var next = feed.next(); next.isPresent(); next = feed.next()) {
                 var event = next.get();
                 if (last.isEmpty()
@@ -81,7 +81,7 @@ final class EventHistory {
         return new Fields()
                 .put("key", Value.of(event.revision().value() + "." + event.ordinal()))
                 .put("at", JsonValues.time(event.at()))
-                .put("type", JsonValues.word(event.type()))
+                .put("type", JsonValues.lowerCase(event.type()))
                 .put("action", Value.of(event.action()))
                 .put("id", Value.of(event.id()))
                 .put("name", Value.of(event.name()))

@@ -18,7 +18,7 @@ final class JsonValues {
         return Value.of(at.toEpochMilli());
     }
 
-    static Value word(Enum<?> constant) {
+    static Value lowerCase(Enum<?> constant) {
         return Value.of(constant.name().toLowerCase(Locale.ROOT));
     }
 }

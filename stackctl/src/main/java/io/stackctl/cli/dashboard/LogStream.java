@@ -23,11 +23,11 @@ final class LogStream {
 
     /** Returns the last lines of a task's log. */
     Value excerpt(String task) throws ClusterException, InterruptedException {
-        var question = new Requests.Logs(
+        var request = new Requests.Logs(
                 "", List.of(task), false, Optional.empty(), Optional.empty(), Optional.of(Limits.EXCERPT_LINES));
         var lines = new ArrayList<String>();
         var warnings = new ArrayList<String>();
-        try (var feed = client.logs(question, warnings::add)) {
+        try (var feed = client.logs(request, warnings::add)) {
             while (lines.size() < Limits.EXCERPT_LINES) {
                 var line = feed.next(Limits.EXCERPT_WAIT);
                 if (line.isEmpty()) {
@@ -45,10 +45,10 @@ final class LogStream {
     /** Streams the log of a stack or, if {@code stack} is empty, of the service or task {@code target}. */
     void follow(String stack, String target, EventStream stream) throws IOException, InterruptedException {
         var targets = stack.isEmpty() ? List.of(target) : List.<String>of();
-        var question = new Requests.Logs(
+        var request = new Requests.Logs(
                 stack, targets, true, Optional.empty(), Optional.empty(), Optional.of(Limits.LOG_LINES));
         var lines = new LogLines(client);
-        try (var feed = client.logs(question, warning -> warn(stream, warning))) {
+        try (var feed = client.logs(request, warning -> warn(stream, warning))) {
             // A log can be idle for hours, so this thread detects a closed page and closes the feed.
             var beats = Thread.ofVirtual().name("log-beats").start(() -> beat(stream, feed));
             try {

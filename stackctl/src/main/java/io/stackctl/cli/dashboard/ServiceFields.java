@@ -78,14 +78,14 @@ final class ServiceFields {
     private Fields health(ServiceState service) {
         var health = ServiceHealth.of(service, nodes, now);
         var fields = new Fields()
-                .put("level", JsonValues.word(health.level()))
+                .put("level", JsonValues.lowerCase(health.level()))
                 .put("state", Value.of(health.state()))
                 .put("reason", Value.of(health.reason()));
         health.since()
                 .ifPresent(since -> fields.put(
                         "since",
                         JsonValues.time(starts.of(service.service().id().value(), health.state(), since))));
-        health.culprit()
+        health.failed()
                 .ifPresent(task -> fields.object(
                         "task",
                         new Fields()
@@ -141,8 +141,8 @@ final class ServiceFields {
         return new Fields()
                 .put("port", Value.of(port.published().orElse(0).longValue()))
                 .put("target", Value.of(port.target()))
-                .put("protocol", JsonValues.word(port.protocol()))
-                .put("mode", JsonValues.word(port.mode()))
+                .put("protocol", JsonValues.lowerCase(port.protocol()))
+                .put("mode", JsonValues.lowerCase(port.mode()))
                 .put("address", Value.of(port.hostAddress().orElse("")));
     }
 

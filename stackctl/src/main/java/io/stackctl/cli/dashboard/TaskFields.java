@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 /** Describes tasks for the page. */
 final class TaskFields {
     /** The display state of a task. The names are also CSS classes of the page. */
-    private enum Look {
+    private enum DisplayState {
         RUNNING,
         STARTING,
         WAITING,
@@ -114,31 +114,31 @@ final class TaskFields {
     }
 
     private Fields summary(ServiceState service, Task task, Map<Slot, Task> failures) {
-        var look = look(task);
+        var displayState = displayState(task);
         return new Fields()
                 .put("id", Value.of(task.id().value()))
                 .put("name", Value.of(name(service, task)))
                 .put("short", Value.of(service.shortName() + "." + place(task)))
                 .put("service", Value.of(service.name()))
                 .put("node", Value.of(task.node().map(NodeId::value).orElse("")))
-                .put("look", JsonValues.word(look))
-                .put("state", Value.of(state(service, task, look)))
-                .put("why", Value.of(why(service, task, look, failures)))
+                .put("look", JsonValues.lowerCase(displayState))
+                .put("state", Value.of(state(service, task, displayState)))
+                .put("why", Value.of(why(service, task, displayState, failures)))
                 .put("since", JsonValues.time(task.status().at()))
                 .put("outdated", Value.of(task.alive() && outdated(service, task)));
     }
 
-    private static String state(ServiceState service, Task task, Look look) {
-        return switch (look) {
+    private static String state(ServiceState service, Task task, DisplayState displayState) {
+        return switch (displayState) {
             case STOPPING -> "stopping";
             case UNKNOWN -> "unreachable";
             case RUNNING, STARTING, WAITING, FAILED, ENDED -> TaskDescriptions.state(task, service);
         };
     }
 
-    private String why(ServiceState service, Task task, Look look, Map<Slot, Task> failures) {
-        return switch (look) {
-            case RUNNING -> TaskDescriptions.complaint(task).orElse("");
+    private String why(ServiceState service, Task task, DisplayState displayState, Map<Slot, Task> failures) {
+        return switch (displayState) {
+            case RUNNING -> TaskDescriptions.problem(task).orElse("");
             case FAILED -> TaskDescriptions.failure(task);
             case STOPPING, ENDED -> task.status().error().orElse("");
             case STARTING, WAITING, UNKNOWN -> {
@@ -160,23 +160,25 @@ final class TaskFields {
         };
     }
 
-    private Look look(Task task) {
+    private DisplayState displayState(Task task) {
         if (!task.alive()) {
-            return task.phase().failure() ? Look.FAILED : Look.ENDED;
+            return task.phase().failure() ? DisplayState.FAILED : DisplayState.ENDED;
         }
         boolean down = task.node()
                 .map(nodes::get)
                 .filter(node -> node.status().state() == Node.State.DOWN)
                 .isPresent();
         if (down || (task.status().halted() && task.stopFailure().isEmpty())) {
-            return Look.UNKNOWN;
+            return DisplayState.UNKNOWN;
         }
         if (task.going()) {
-            return Look.STOPPING;
+            return DisplayState.STOPPING;
         }
         if (task.node().isEmpty() || task.notBefore().isAfter(now)) {
-            return Look.WAITING;
+            return DisplayState.WAITING;
         }
-        return task.phase() == Phase.RUNNING && task.serving() instanceof Serving.In ? Look.RUNNING : Look.STARTING;
+        return task.phase() == Phase.RUNNING && task.serving() instanceof Serving.In
+                ? DisplayState.RUNNING
+                : DisplayState.STARTING;
     }
 }

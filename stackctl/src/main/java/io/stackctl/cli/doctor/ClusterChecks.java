@@ -43,7 +43,7 @@ public final class ClusterChecks {
         var found = new ArrayList<Finding>();
         found.add(quorum());
         found.addAll(down());
-        found.addAll(behind());
+        found.addAll(outOfSyncNodes());
         found.addAll(engines());
         found.addAll(ConditionChecks.of(nodes.nodes()));
         found.add(formats());
@@ -117,7 +117,7 @@ public final class ClusterChecks {
         return node.role() == Node.Role.MANAGER ? "stackctl node demote " + named + ", then " + remove : remove;
     }
 
-    private List<Finding> behind() {
+    private List<Finding> outOfSyncNodes() {
         return nodes.nodes().stream()
                 .filter(node -> Lag.of(node) != Lag.NONE)
                 .map(node -> Finding.fail(
@@ -146,13 +146,13 @@ public final class ClusterChecks {
                 .mapToInt(node -> node.description().formats())
                 .max()
                 .orElse(0);
-        var behind = nodes.nodes().stream()
+        var lag = nodes.nodes().stream()
                 .filter(node -> node.description().formats() < highest)
                 .map(ClusterChecks::name)
                 .collect(Collectors.joining(", "));
-        return behind.isEmpty()
+        return lag.isEmpty()
                 ? Finding.ok("versions", "all daemons support the same data formats")
-                : Finding.warn("versions", "older daemons on " + behind, "upgrade them, one node at a time");
+                : Finding.warn("versions", "older daemons on " + lag, "upgrade them, one node at a time");
     }
 
     private static Finding reached(Node manager, Reach reach) {

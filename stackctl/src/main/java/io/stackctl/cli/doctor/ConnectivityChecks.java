@@ -36,17 +36,17 @@ public final class ConnectivityChecks {
     }
 
     /** A group of failing network paths and the node that they have in common. */
-    private record PathFailures(String machine, List<NetworkPath> ways) {
+    private record PathFailures(String host, List<NetworkPath> paths) {
         TreeSet<String> others() {
-            return ways.stream().map(this::other).collect(Collectors.toCollection(TreeSet::new));
+            return paths.stream().map(this::other).collect(Collectors.toCollection(TreeSet::new));
         }
 
-        private String other(NetworkPath way) {
-            return way.from().equals(machine) ? way.to() : way.from();
+        private String other(NetworkPath path) {
+            return path.from().equals(host) ? path.to() : path.from();
         }
 
         boolean all(Predicate<NetworkPath> test) {
-            return ways.stream().allMatch(test);
+            return paths.stream().allMatch(test);
         }
     }
 
@@ -62,29 +62,31 @@ public final class ConnectivityChecks {
                         CHECK,
                         name(member.node()) + " was not tested: " + member.problem(),
                         "check its daemon's log; the host needs iproute2, nftables and kernel support for VXLAN")));
-        troubles(way -> way.tunnel() && !way.answered()).forEach(trouble -> findings.add(lost(trouble)));
-        troubles(way -> way.answered() && way.passes() < way.mtu()).forEach(trouble -> findings.add(small(trouble)));
-        troubles(way -> way.answered()
-                        && way.passes() == way.mtu()
-                        && !way.streamProblem().isEmpty())
-                .forEach(trouble -> findings.add(hangs(trouble)));
-        troubles(NetworkPath::silent).forEach(trouble -> findings.add(silent(trouble)));
+        groupFailures(path -> path.tunnel() && !path.responded()).forEach(group -> findings.add(lost(group)));
+        groupFailures(path -> path.responded() && path.passes() < path.mtu())
+                .forEach(group -> findings.add(small(group)));
+        groupFailures(path -> path.responded()
+                        && path.passes() == path.mtu()
+                        && !path.streamProblem().isEmpty())
+                .forEach(group -> findings.add(hangs(group)));
+        groupFailures(NetworkPath::silent).forEach(group -> findings.add(silent(group)));
         if (findings.isEmpty()) {
             findings.add(Finding.ok(
                     CHECK,
-                    "packets, including large ones, pass on all " + found.ways().size() + " network paths"));
+                    "packets, including large ones, pass on all "
+                            + found.paths().size() + " network paths"));
         }
         return findings;
     }
 
     private void daemons(List<Finding> findings) {
-        var closed = found.ways().stream()
-                .filter(way -> !way.daemonProblem().isEmpty())
+        var closed = found.paths().stream()
+                .filter(path -> !path.daemonProblem().isEmpty())
                 .collect(Collectors.groupingBy(NetworkPath::to, TreeMap::new, Collectors.toList()));
-        closed.forEach((to, ways) -> findings.add(Finding.fail(
+        closed.forEach((to, paths) -> findings.add(Finding.fail(
                 "daemon of " + name(to),
-                ways.getFirst().daemonProblem() + ", as seen from "
-                        + names(ways.stream().map(NetworkPath::from).collect(Collectors.toCollection(TreeSet::new))),
+                paths.getFirst().daemonProblem() + ", as seen from "
+                        + names(paths.stream().map(NetworkPath::from).collect(Collectors.toCollection(TreeSet::new))),
                 "open that TCP port on " + name(to) + " to the other nodes")));
     }
 
@@ -92,86 +94,86 @@ public final class ConnectivityChecks {
      * Groups the failing paths greedily: the node with the most failing paths first, then the same for the remaining
      * paths.
      */
-    private List<PathFailures> troubles(Predicate<NetworkPath> bad) {
-        var left = new ArrayList<>(found.ways().stream().filter(bad).toList());
-        var troubles = new ArrayList<PathFailures>();
+    private List<PathFailures> groupFailures(Predicate<NetworkPath> bad) {
+        var left = new ArrayList<>(found.paths().stream().filter(bad).toList());
+        var failures = new ArrayList<PathFailures>();
         while (!left.isEmpty()) {
             var count = new TreeMap<String, Integer>();
-            left.forEach(way -> {
-                count.merge(way.from(), 1, Integer::sum);
-                count.merge(way.to(), 1, Integer::sum);
+            left.forEach(path -> {
+                count.merge(path.from(), 1, Integer::sum);
+                count.merge(path.to(), 1, Integer::sum);
             });
             var most = count.entrySet().stream()
                     .max(Map.Entry.comparingByValue())
                     .orElseThrow()
                     .getKey();
             var its = left.stream()
-                    .filter(way -> way.from().equals(most) || way.to().equals(most))
+                    .filter(path -> path.from().equals(most) || path.to().equals(most))
                     .toList();
             left.removeAll(its);
-            troubles.add(new PathFailures(most, its));
+            failures.add(new PathFailures(most, its));
         }
-        return troubles;
+        return failures;
     }
 
     /** If a packet arrived but its response did not, the return path is at fault. */
-    private Finding lost(PathFailures trouble) {
-        var machine = name(trouble.machine());
-        var others = names(trouble.others());
-        boolean in = trouble.all(way -> way.arrives() == way.from().equals(trouble.machine()));
-        boolean out = trouble.all(way -> way.arrives() == way.to().equals(trouble.machine()));
+    private Finding lost(PathFailures group) {
+        var host = name(group.host());
+        var others = names(group.others());
+        boolean in = group.all(path -> path.arrives() == path.from().equals(group.host()));
+        boolean out = group.all(path -> path.arrives() == path.to().equals(group.host()));
         var text = in
-                ? "packets from " + others + " to UDP port " + port + " of " + machine + " do not arrive"
+                ? "packets from " + others + " to UDP port " + port + " of " + host + " do not arrive"
                 : out
-                        ? "packets from " + machine + " to UDP port " + port + " of " + others + " do not arrive"
-                        : "UDP port " + port + " is closed between " + machine + " and " + others;
+                        ? "packets from " + host + " to UDP port " + port + " of " + others + " do not arrive"
+                        : "UDP port " + port + " is closed between " + host + " and " + others;
         return Finding.fail(
                 CHECK,
                 text,
                 in
-                        ? "open the port on " + machine + " to " + addresses(trouble.others())
+                        ? "open the port on " + host + " to " + addresses(group.others())
                                 + ", in both the host's and the provider's firewall"
-                        : "open the port on " + others + " to " + addresses(new TreeSet<>(List.of(trouble.machine())))
-                                + ", and on " + machine
+                        : "open the port on " + others + " to " + addresses(new TreeSet<>(List.of(group.host())))
+                                + ", and on " + host
                                 + " to those nodes, in both the hosts' and the provider's firewalls; behind NAT, forward the "
                                 + "port and advertise the public address: swarm update --advertise-addr");
     }
 
-    private Finding small(PathFailures trouble) {
-        int passes = trouble.ways().stream()
+    private Finding small(PathFailures group) {
+        int passes = group.paths().stream()
                 .min(Comparator.comparingInt(NetworkPath::passes))
                 .map(NetworkPath::passes)
                 .orElseThrow();
         return Finding.fail(
                 CHECK,
-                "packets larger than " + passes + " bytes are lost between " + name(trouble.machine()) + " and "
-                        + names(trouble.others()) + ", so connections hang",
+                "packets larger than " + passes + " bytes are lost between " + name(group.host()) + " and "
+                        + names(group.others()) + ", so connections hang",
                 "the path MTU is only " + (passes + TUNNEL) + " bytes: set the MTU of the network interface of "
-                        + name(trouble.machine())
+                        + name(group.host())
                         + " to that value and recreate the networks, or give them driver_opts com.docker.network.driver.mtu: \""
                         + passes + "\" in the compose file");
     }
 
-    private Finding hangs(PathFailures trouble) {
+    private Finding hangs(PathFailures group) {
         return Finding.fail(
                 CHECK,
-                "UDP works between " + name(trouble.machine()) + " and " + names(trouble.others())
-                        + ", but TCP does not (" + trouble.ways().getFirst().streamProblem() + ")",
+                "UDP works between " + name(group.host()) + " and " + names(group.others()) + ", but TCP does not ("
+                        + group.paths().getFirst().streamProblem() + ")",
                 "network interfaces of virtual machines can write bad checksums into VXLAN packets; try this on "
-                        + name(trouble.machine())
+                        + name(group.host())
                         + ": ethtool -K DEVICE tx-checksum-ip-generic off; or change the port for all nodes: swarm "
                         + "update --data-path-port");
     }
 
-    private Finding silent(PathFailures trouble) {
-        var machine = name(trouble.machine());
-        var others = names(trouble.others());
+    private Finding silent(PathFailures group) {
+        var host = name(group.host());
+        var others = names(group.others());
         return Finding.fail(
                 "encrypted networks",
-                "no traffic passes between " + machine + " and " + others + ": UDP port " + found.wireguardPort()
+                "no traffic passes between " + host + " and " + others + ": UDP port " + found.wireguardPort()
                         + " is closed between them, or another program is using it",
-                "open the port on " + machine + " to " + addresses(trouble.others()) + ", and on those nodes to "
-                        + machine
+                "open the port on " + host + " to " + addresses(group.others()) + ", and on those nodes to "
+                        + host
                         + ", in both the hosts' and the provider's firewalls; \"ss -ulpn\" shows which program is using "
                         + "the port on a host; to change the port for all nodes: swarm update --wireguard-port");
     }

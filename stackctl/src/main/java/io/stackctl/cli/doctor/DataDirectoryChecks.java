@@ -27,34 +27,34 @@ public final class DataDirectoryChecks {
                     + "manager only while another manager is the leader: if the last manager leaves, all cluster "
                     + "state is lost";
 
-    private final Path folder;
+    private final Path directory;
     private final Instant now;
 
-    public DataDirectoryChecks(Path folder, Instant now) {
-        this.folder = folder;
+    public DataDirectoryChecks(Path directory, Instant now) {
+        this.directory = directory;
         this.now = now;
     }
 
     public List<Finding> run() {
-        if (!Files.isReadable(folder) || !Files.isWritable(folder)) {
+        if (!Files.isReadable(directory) || !Files.isWritable(directory)) {
             return List.of(Finding.warn(
-                    CHECK, folder + " is not accessible to this user", "run stackctl doctor as root to check it"));
+                    CHECK, directory + " is not accessible to this user", "run stackctl doctor as root to check it"));
         }
         var found = new ArrayList<Finding>();
         try {
-            found.add(space(Files.getFileStore(folder).getUsableSpace()));
+            found.add(space(Files.getFileStore(directory).getUsableSpace()));
             found.add(sync());
         } catch (IOException failure) {
             found.add(Finding.fail(
                     CHECK,
-                    "cannot write to " + folder + ": " + failure.getMessage(),
+                    "cannot write to " + directory + ": " + failure.getMessage(),
                     "check the disk that holds this directory"));
         }
-        var key = folder.resolve("raft/key");
+        var key = directory.resolve("raft/key");
         if (Files.exists(key)) {
             found.add(secret(key));
         }
-        var certificate = folder.resolve("certificates/swarm-node.pem");
+        var certificate = directory.resolve("certificates/swarm-node.pem");
         if (Files.exists(certificate)) {
             found.add(certificate(certificate));
         }
@@ -62,7 +62,7 @@ public final class DataDirectoryChecks {
     }
 
     private Finding space(long free) {
-        var text = (free >> 20) + " MiB free for " + folder;
+        var text = (free >> 20) + " MiB free for " + directory;
         if (free < Limits.FREE_FAIL) {
             return Finding.fail("disk space", text, "free up disk space: a node with a full disk gets no new tasks");
         }
@@ -72,7 +72,7 @@ public final class DataDirectoryChecks {
     }
 
     private Finding sync() throws IOException {
-        var file = Files.createTempFile(folder, ".doctor", "");
+        var file = Files.createTempFile(directory, ".doctor", "");
         var took = new long[Limits.SYNCS];
         try (var channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
             for (int write = 0; write < took.length; write++) {
@@ -91,7 +91,7 @@ public final class DataDirectoryChecks {
                 ? Finding.warn(
                         "disk speed",
                         text,
-                        "move " + folder + " to a faster disk: every change to the cluster waits for such a write")
+                        "move " + directory + " to a faster disk: every change to the cluster waits for such a write")
                 : Finding.ok("disk speed", text);
     }
 

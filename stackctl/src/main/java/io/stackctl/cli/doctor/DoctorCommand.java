@@ -54,7 +54,7 @@ public final class DoctorCommand implements Callable<Integer> {
         var listing = new Listing(FindingRows.LAYOUT, format.output(), false);
         var found = new ArrayList<Finding>();
         try (var client = context.connect()) {
-            found.addAll(look(client));
+            found.addAll(runChecks(client));
         } catch (ClusterException failure) {
             found.add(Finding.fail("daemon", String.valueOf(failure.getMessage()), remedy(failure)));
         }
@@ -72,7 +72,7 @@ public final class DoctorCommand implements Callable<Integer> {
         if (refused(failure)) {
             return local ? "run stackctl doctor as root" : ACCESS_REMEDY;
         }
-        return local ? "start the daemon: " + DaemonHint.ofThisMachine().command() : "run stackctl doctor on that host";
+        return local ? "start the daemon: " + DaemonHint.ofThisHost().command() : "run stackctl doctor on that host";
     }
 
     private static boolean refused(ClusterException failure) {
@@ -94,7 +94,8 @@ public final class DoctorCommand implements Callable<Integer> {
         };
     }
 
-    private List<Finding> look(ClusterClient client) throws CommandException, ClusterException, InterruptedException {
+    private List<Finding> runChecks(ClusterClient client)
+            throws CommandException, ClusterException, InterruptedException {
         var status = client.status();
         var found = new ArrayList<Finding>();
         var daemon = new Build(status.version(), status.commit());
@@ -127,7 +128,7 @@ public final class DoctorCommand implements Callable<Integer> {
         try {
             return List.of(new RouteChecks(Path.of("/proc"), Path.of("/sys"))
                     .run(client.swarm().cluster().addressPools()));
-        } catch (ClusterException toldElsewhere) {
+        } catch (ClusterException reportedElsewhere) {
             return List.of();
         }
     }
@@ -167,7 +168,7 @@ public final class DoctorCommand implements Callable<Integer> {
             var found = new ArrayList<>(new ClusterChecks(nodes).run(ClusterChecks.Reach::byTcp));
             boolean admin = nodes.grant().isAdmin();
             if (admin) {
-                found.addAll(adminOnly("packets between containers", () -> ways(client, nodes)));
+                found.addAll(adminOnly("packets between containers", () -> connectivity(client, nodes)));
             }
             found.addAll(FilterChecks.of(nodes.nodes()));
             var networks = client.networks().list();
@@ -234,7 +235,7 @@ public final class DoctorCommand implements Callable<Integer> {
     private static List<Finding> managers(ClusterClient client, Responses.Nodes nodes)
             throws ClusterException, InterruptedException {
         var before = client.swarm().diagnose();
-        TimeUnit.NANOSECONDS.sleep(Limits.DIAGNOSIS_LOOK.toNanos());
+        TimeUnit.NANOSECONDS.sleep(Limits.DIAGNOSIS_SAMPLE_INTERVAL.toNanos());
         return new ManagerChecks(nodes, before, client.swarm().diagnose()).run();
     }
 
@@ -251,7 +252,7 @@ public final class DoctorCommand implements Callable<Integer> {
     }
 
     /** Runs the connectivity check, which older managers do not support. */
-    private static List<Finding> ways(ClusterClient client, Responses.Nodes nodes)
+    private static List<Finding> connectivity(ClusterClient client, Responses.Nodes nodes)
             throws ClusterException, InterruptedException {
         if (nodes.nodes().size() < 2) {
             return List.of();

@@ -36,11 +36,11 @@ public final class HostChecks {
                             "run on that node: sysctl net.netfilter.nf_conntrack_tcp_timeout_close_wait="
                                     + Limits.CLOSE_WAIT.toSeconds())));
             host.connectionsRefused()
-                    .ifPresent(words -> found.add(Finding.warn(
+                    .ifPresent(text -> found.add(Finding.warn(
                             CHECK,
                             "on " + host.name()
                                     + ", connections cannot be moved away from tasks that have left the load balancer: "
-                                    + words,
+                                    + text,
                             "run on that node: modprobe nf_conntrack_netlink")));
         }
         return found.isEmpty()

@@ -91,8 +91,8 @@ public final class KernelChecks {
                                         + "stackctl swarm init");
     }
 
-    private static boolean isEmpty(Path folder) {
-        try (var files = Files.list(folder)) {
+    private static boolean isEmpty(Path directory) {
+        try (var files = Files.list(directory)) {
             return files.findAny().isEmpty();
         } catch (IOException unreadable) {
             return true;

@@ -29,7 +29,7 @@ public final class ManagerChecks {
 
     public List<Finding> run() {
         var found = new ArrayList<Finding>();
-        found.addAll(ways());
+        found.addAll(connectivity());
         found.addAll(clocks());
         found.addAll(lag());
         found.addAll(containment());
@@ -59,7 +59,7 @@ public final class ManagerChecks {
         return found;
     }
 
-    private List<Finding> ways() {
+    private List<Finding> connectivity() {
         var closed = new ArrayList<Finding>();
         closed(second, closed);
         second.others().forEach(other -> other.reply().ifPresent(reply -> closed(reply, closed)));
@@ -90,8 +90,8 @@ public final class ManagerChecks {
         var found = new ArrayList<Finding>();
         for (var other : second.others()) {
             if (other.reply().isPresent()) {
-                var trip = Duration.between(other.askedAt(), other.answeredAt());
-                var here = other.askedAt().plus(trip.dividedBy(2));
+                var trip = Duration.between(other.requestedAt(), other.respondedAt());
+                var here = other.requestedAt().plus(trip.dividedBy(2));
                 compare(second.node(), here, other.node(), other.reply().get().now(), found);
             }
         }
@@ -114,8 +114,8 @@ public final class ManagerChecks {
 
     private void compare(String node, Instant at, String otherNode, Instant there, List<Finding> found) {
         var check = "clock of " + name(otherNode);
-        boolean told = found.stream().anyMatch(finding -> finding.check().equals(check));
-        if (!told && Duration.between(at, there).abs().compareTo(Limits.CLOCKS) > 0) {
+        boolean reported = found.stream().anyMatch(finding -> finding.check().equals(check));
+        if (!reported && Duration.between(at, there).abs().compareTo(Limits.CLOCKS) > 0) {
             found.add(Finding.warn(
                     check,
                     "its clock read " + there.truncatedTo(ChronoUnit.SECONDS) + " when the clock of " + name(node)
@@ -128,18 +128,18 @@ public final class ManagerChecks {
     /** Finds managers that, in the second diagnosis, have not reached the revision that the leader had in the first. */
     private List<Finding> lag() {
         var before = revisions(first);
-        long led = before.getOrDefault(nodes.leader(), 0L);
-        var behind = new ArrayList<Finding>();
+        long withLeader = before.getOrDefault(nodes.leader(), 0L);
+        var lagging = new ArrayList<Finding>();
         revisions(second).forEach((node, revision) -> {
-            if (revision < led) {
-                behind.add(Finding.warn(
+            if (revision < withLeader) {
+                lagging.add(Finding.warn(
                         "log of " + name(node),
-                        "at revision " + revision + ", but the leader was already at " + led + " a moment ago",
+                        "at revision " + revision + ", but the leader was already at " + withLeader + " a moment ago",
                         "check its disk and network: it responds slowly and does not help to reach a quorum"));
             }
         });
-        if (!behind.isEmpty()) {
-            return behind;
+        if (!lagging.isEmpty()) {
+            return lagging;
         }
         return second.others().isEmpty() ? List.of() : List.of(Finding.ok("logs", "no manager lags behind the leader"));
     }

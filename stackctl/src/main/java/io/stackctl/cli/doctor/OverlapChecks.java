@@ -33,7 +33,7 @@ public final class OverlapChecks {
         var routes = new TreeMap<Subnet, Users>();
         for (var network : networks) {
             Subnet.parse(network.subnet())
-                    .ifPresent(subnet -> nodes.forEach(node -> look(network.name(), subnet, node, found, routes)));
+                    .ifPresent(subnet -> nodes.forEach(node -> check(network.name(), subnet, node, found, routes)));
         }
         routes.forEach((route, users) -> found.add(Finding.warn(
                 CHECK,
@@ -100,10 +100,11 @@ public final class OverlapChecks {
     public static Finding ofRange(Subnet range, List<Node> nodes, List<NetworkState> networks) {
         var users = new ArrayList<String>();
         for (var node : nodes) {
-            var machine = node.description().networks();
-            machine.addressIn(range)
+            var hostNetworks = node.description().networks();
+            hostNetworks
+                    .addressIn(range)
                     .map(own -> " has " + own)
-                    .or(() -> machine.routeInto(range).map(route -> " has a route to " + route))
+                    .or(() -> hostNetworks.routeInto(range).map(route -> " has a route to " + route))
                     .ifPresent(use -> users.add(node.description().hostname() + use));
         }
         for (var network : networks) {
@@ -119,7 +120,8 @@ public final class OverlapChecks {
                         "choose an unused range: stackctl swarm update --data-path-range RANGE");
     }
 
-    private static void look(String network, Subnet subnet, Node node, List<Finding> found, Map<Subnet, Users> routes) {
+    private static void check(
+            String network, Subnet subnet, Node node, List<Finding> found, Map<Subnet, Users> routes) {
         var host = node.description().hostname();
         var own = node.description().networks().addressIn(subnet);
         if (own.isPresent()) {

@@ -29,7 +29,7 @@ record ContainerPath(String target, String path, boolean contents) {
     }
 
     /** Returns the path without trailing slashes. */
-    String folder() {
+    String directory() {
         var end = path.replaceAll("/+$", "");
         return end.isEmpty() ? "/" : end;
     }
@@ -39,11 +39,11 @@ record ContainerPath(String target, String path, boolean contents) {
     }
 
     String name() {
-        return folder().substring(folder().lastIndexOf('/') + 1);
+        return directory().substring(directory().lastIndexOf('/') + 1);
     }
 
     String parent() {
-        var before = folder().substring(0, folder().lastIndexOf('/') + 1);
+        var before = directory().substring(0, directory().lastIndexOf('/') + 1);
         return before.isEmpty() ? "/" : before;
     }
 

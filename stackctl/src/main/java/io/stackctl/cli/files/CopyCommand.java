@@ -74,30 +74,30 @@ public final class CopyCommand implements Callable<Integer> {
         var task = RunningTask.find(client, LocalProject.service(context, client, from.target()))
                 .id()
                 .value();
-        try (var remote = client.containers().take(task, from.folder())) {
+        try (var remote = client.containers().take(task, from.directory())) {
             var archive = RemoteStreams.output(remote);
             if (target.equals(PIPE)) {
                 archive.transferTo(context.terminal().out());
                 context.terminal().out().flush();
                 return;
             }
-            Unpacker.unpack(archive, folder -> place(from, folder));
+            Unpacker.unpack(archive, directory -> place(from, directory));
         }
     }
 
     /** Resolves the local destination by the rules of cp. */
-    private Path place(ContainerPath from, boolean folder) throws IOException {
+    private Path place(ContainerPath from, boolean directory) throws IOException {
         var path = Path.of(target);
         if (Files.isDirectory(path)) {
-            return from.contents() && folder
+            return from.contents() && directory
                     ? path.toRealPath()
                     : path.toRealPath().resolve(from.name());
         }
-        if (folder && Files.exists(path)) {
+        if (directory && Files.exists(path)) {
             throw new IOException(target + " is a file, but " + from + " is a directory");
         }
         var parent = path.toAbsolutePath().getParent();
-        if (parent == null || !Files.isDirectory(parent) || (!folder && target.endsWith("/"))) {
+        if (parent == null || !Files.isDirectory(parent) || (!directory && target.endsWith("/"))) {
             throw new IOException("no such directory: " + (target.endsWith("/") ? target : parent));
         }
         return parent.toRealPath().resolve(path.getFileName());
@@ -108,28 +108,28 @@ public final class CopyCommand implements Callable<Integer> {
                 .id()
                 .value();
         var containers = client.containers();
-        var there = containers.look(task, to.folder());
+        var there = containers.fileKind(task, to.directory());
         if (source.equals(PIPE)) {
-            if (there != ContainerClient.Kind.FOLDER) {
+            if (there != ContainerClient.Kind.DIRECTORY) {
                 throw new IOException(to + " is not a directory; a tar archive can only be extracted into a directory");
             }
             send(
-                    containers.put(task, to.folder()),
+                    containers.put(task, to.directory()),
                     out -> context.terminal().in().transferTo(out));
             return;
         }
         boolean contents = source.endsWith("/.") || source.equals(".");
         var path = Path.of(source).toRealPath();
-        boolean folder = Files.isDirectory(path);
-        if (there == ContainerClient.Kind.FILE && folder) {
+        boolean directory = Files.isDirectory(path);
+        if (there == ContainerClient.Kind.FILE && directory) {
             throw new IOException(to + " is a file, but " + source + " is a directory");
         }
-        if (there == ContainerClient.Kind.NOTHING && to.endsWithSlash() && !folder) {
+        if (there == ContainerClient.Kind.NOTHING && to.endsWithSlash() && !directory) {
             throw new IOException("no such directory: " + to);
         }
-        boolean into = there == ContainerClient.Kind.FOLDER;
-        var name = into ? (contents && folder ? "." : nameOf(path)) : to.name();
-        send(containers.put(task, into ? to.folder() : to.parent()), out -> Packer.pack(path, name, out));
+        boolean into = there == ContainerClient.Kind.DIRECTORY;
+        var name = into ? (contents && directory ? "." : nameOf(path)) : to.name();
+        send(containers.put(task, into ? to.directory() : to.parent()), out -> Packer.pack(path, name, out));
     }
 
     /** Returns the name that the user specified, which may differ from the name of a symbolic link's target. */

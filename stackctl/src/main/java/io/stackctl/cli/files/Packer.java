@@ -36,8 +36,9 @@ final class Packer {
     private void addAll(Path source, String name) throws IOException {
         Files.walkFileTree(source, new SimpleFileVisitor<>() {
             @Override
-            public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) throws IOException {
-                add(folder, named(folder) + "/");
+            public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes)
+                    throws IOException {
+                add(directory, named(directory) + "/");
                 return FileVisitResult.CONTINUE;
             }
 

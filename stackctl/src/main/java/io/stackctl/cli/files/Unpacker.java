@@ -20,10 +20,10 @@ import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 final class Unpacker {
     private final Path target;
     private final String root;
-    private final Deque<Folder> made = new ArrayDeque<>();
+    private final Deque<CreatedDirectory> created = new ArrayDeque<>();
 
     /** A created directory. Its mode and time are set after its contents are written. */
-    private record Folder(Path path, TarArchiveEntry entry) {}
+    private record CreatedDirectory(Path path, TarArchiveEntry entry) {}
 
     /** {@code root} is the name of the first entry, which is extracted to {@code target}. */
     private Unpacker(Path target, String root) {
@@ -33,7 +33,7 @@ final class Unpacker {
 
     /** Chooses the destination of the first entry, depending on whether it is a directory. */
     interface Place {
-        Path of(boolean folder) throws IOException;
+        Path of(boolean directory) throws IOException;
     }
 
     /** Extracts the archive. All entries must be under the first entry. */
@@ -80,8 +80,8 @@ final class Unpacker {
     private void add(TarArchiveInputStream archive, TarArchiveEntry entry, Path path) throws IOException {
         if (entry.isDirectory()) {
             if (!Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
-                makeFolder(path);
-                made.push(new Folder(path, entry));
+                createDirectory(path);
+                created.push(new CreatedDirectory(path, entry));
             }
             return;
         }
@@ -102,7 +102,7 @@ final class Unpacker {
         // Devices and pipes are skipped.
     }
 
-    private static void makeFolder(Path path) throws IOException {
+    private static void createDirectory(Path path) throws IOException {
         try {
             Files.createDirectory(path);
         } catch (FileAlreadyExistsException file) {
@@ -111,9 +111,9 @@ final class Unpacker {
     }
 
     private void finish() throws IOException {
-        while (!made.isEmpty()) {
-            var folder = made.pop();
-            finish(folder.path(), folder.entry());
+        while (!created.isEmpty()) {
+            var directory = created.pop();
+            finish(directory.path(), directory.entry());
         }
     }
 

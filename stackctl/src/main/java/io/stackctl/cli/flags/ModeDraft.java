@@ -14,11 +14,11 @@ final class ModeDraft {
 
     ModeDraft(Mode mode) {
         before = mode;
-        kind = word(mode);
+        kind = displayName(mode);
     }
 
     /** Returns the mode as written in {@code --mode}. */
-    static String word(Mode mode) {
+    static String displayName(Mode mode) {
         return switch (mode) {
             case Mode.Replicated _ -> "replicated";
             case Mode.Global _ -> "global";

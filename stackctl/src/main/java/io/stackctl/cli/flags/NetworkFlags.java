@@ -30,7 +30,7 @@ final class NetworkFlags {
                         "--endpoint-mode",
                         "MODE",
                         "Endpoint mode: vip (virtual IP) or dnsrr (DNS round robin) (default: vip)",
-                        (draft, value) -> draft.endpointMode = Values.word(value, List.of(EndpointMode.values()))));
+                        (draft, value) -> draft.endpointMode = Values.keyword(value, List.of(EndpointMode.values()))));
     }
 
     static List<ListSetting> pairs() {

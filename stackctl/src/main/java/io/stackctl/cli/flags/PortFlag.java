@@ -57,8 +57,8 @@ final class PortFlag {
         return new PortSpec(
                 number("target", target.get()),
                 published(published.isPresent() ? number("published", published.get()) : 0),
-                Values.word(protocol, List.of(PortSpec.Protocol.values())),
-                Values.word(mode, List.of(PortSpec.PublishMode.values())),
+                Values.keyword(protocol, List.of(PortSpec.Protocol.values())),
+                Values.keyword(mode, List.of(PortSpec.PublishMode.values())),
                 Optional.empty());
     }
 

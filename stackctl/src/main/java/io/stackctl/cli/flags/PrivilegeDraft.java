@@ -38,11 +38,11 @@ final class PrivilegeDraft {
      * it; adding works the same way in reverse. {@code RESET} clears the previous list.
      */
     private Capabilities capabilities() {
-        var asked = Capabilities.of(toAdd, toDrop);
-        var added = new TreeSet<>(asked.added().contains(RESET) ? List.of() : before.capabilitiesAdded());
-        var dropped = new TreeSet<>(asked.dropped().contains(RESET) ? List.of() : before.capabilitiesDropped());
-        move(asked.dropped(), dropped, added);
-        move(asked.added(), added, dropped);
+        var requested = Capabilities.of(toAdd, toDrop);
+        var added = new TreeSet<>(requested.added().contains(RESET) ? List.of() : before.capabilitiesAdded());
+        var dropped = new TreeSet<>(requested.dropped().contains(RESET) ? List.of() : before.capabilitiesDropped());
+        move(requested.dropped(), dropped, added);
+        move(requested.added(), added, dropped);
         return Capabilities.of(List.copyOf(added), List.copyOf(dropped));
     }
 

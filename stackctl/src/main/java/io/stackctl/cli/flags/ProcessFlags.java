@@ -32,7 +32,7 @@ final class ProcessFlags {
                         "--args",
                         "COMMAND",
                         "Service command args",
-                        (draft, value) -> draft.container.arguments = words(value)),
+                        (draft, value) -> draft.container.arguments = splitWords(value)),
                 toggle(
                         "--force",
                         "Force update even if no changes require it",
@@ -45,7 +45,7 @@ final class ProcessFlags {
                         "--entrypoint",
                         "COMMAND",
                         "Overwrite the default ENTRYPOINT of the image",
-                        (draft, value) -> draft.container.entrypoint = words(value)),
+                        (draft, value) -> draft.container.entrypoint = splitWords(value)),
                 single(
                                 "--user",
                                 "USER",
@@ -170,7 +170,7 @@ final class ProcessFlags {
         }
     }
 
-    private static List<String> words(String text) throws FlagException {
+    private static List<String> splitWords(String text) throws FlagException {
         return ShellWords.split(text).orElseThrow(() -> new FlagException("unterminated quote"));
     }
 

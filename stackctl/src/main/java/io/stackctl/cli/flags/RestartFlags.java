@@ -16,7 +16,7 @@ final class RestartFlags {
                         "CONDITION",
                         "When to restart a task that exits: none, on-failure or any (default: any)",
                         (draft, value) ->
-                                draft.restartCondition = Values.word(value, List.of(Restart.Condition.values()))),
+                                draft.restartCondition = Values.keyword(value, List.of(Restart.Condition.values()))),
                 single(
                         "--restart-delay",
                         "DURATION",

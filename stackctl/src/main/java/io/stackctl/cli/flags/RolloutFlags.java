@@ -47,11 +47,11 @@ final class RolloutFlags {
                         "Order of task replacement during " + what
                                 + ": start-first or stop-first (default: stop-first)",
                         (draft, value) ->
-                                rollout.apply(draft).order = Values.word(value, List.of(Rollout.Order.values()))));
+                                rollout.apply(draft).order = Values.keyword(value, List.of(Rollout.Order.values()))));
     }
 
     private static Rollout.OnFailure action(String prefix, String value) throws FlagException {
         var all = List.of(Rollout.OnFailure.values());
-        return Values.word(value, prefix.equals("rollback") ? all.subList(0, 2) : all);
+        return Values.keyword(value, prefix.equals("rollback") ? all.subList(0, 2) : all);
     }
 }

@@ -88,9 +88,9 @@ public final class ServiceFlags {
     private static void apply(Flag flag, ServiceDraft draft, String value) throws FlagException {
         try {
             flag.edit().apply(draft, value);
-        } catch (FlagException wrong) {
+        } catch (FlagException invalid) {
             throw new FlagException("invalid argument \"" + value + "\" for \""
-                    + flag.names().getFirst() + "\" flag: " + wrong.getMessage());
+                    + flag.names().getFirst() + "\" flag: " + invalid.getMessage());
         }
     }
 }

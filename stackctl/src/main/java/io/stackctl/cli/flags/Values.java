@@ -83,17 +83,17 @@ final class Values {
     }
 
     /** {@code STOP_FIRST} is written {@code stop-first}. */
-    static <E extends Enum<E>> E word(String text, List<E> constants) throws FlagException {
+    static <E extends Enum<E>> E keyword(String text, List<E> constants) throws FlagException {
         for (var constant : constants) {
-            if (word(constant).equals(text)) {
+            if (keyword(constant).equals(text)) {
                 return constant;
             }
         }
         throw new FlagException(
-                "must be one of " + constants.stream().map(Values::word).collect(Collectors.joining(", ")));
+                "must be one of " + constants.stream().map(Values::keyword).collect(Collectors.joining(", ")));
     }
 
-    static String word(Enum<?> constant) {
+    static String keyword(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

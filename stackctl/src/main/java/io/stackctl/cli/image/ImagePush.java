@@ -66,13 +66,13 @@ public final class ImagePush {
                 var blobs = new LocalBlobs(name, progress)) {
             var image = read(context, name, local, nodes, blobs);
             if (!nodes.run(image.platforms())) {
-                progress.tell("warning: image " + name + " " + nodes.mismatch(image.platforms())
+                progress.printNotice("warning: image " + name + " " + nodes.mismatch(image.platforms())
                         + "; build or pull it with --platform " + nodes.names().getFirst());
             }
             boolean remote = !(context.host() instanceof HostAddress.Unix);
             var uploaded =
                     client.images().push(new ImageClient.Upload(stack, name, tag, blobs.configs(), remote), blobs);
-            uploaded.warnings().forEach(warning -> progress.tell("warning: " + warning));
+            uploaded.warnings().forEach(warning -> progress.printNotice("warning: " + warning));
             long layers = blobs.configs().stream()
                     .flatMap(config -> config.layers().stream())
                     .distinct()

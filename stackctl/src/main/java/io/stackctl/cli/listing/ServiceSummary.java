@@ -145,10 +145,10 @@ public final class ServiceSummary {
     private void container(ContainerSpec spec) {
         line("ContainerSpec:");
         line(" Image:\t\t" + spec.image());
-        words(" Command:\t", spec.command().entrypoint());
-        words(" Args:\t\t", spec.command().arguments());
-        words(" Env:\t\t", spec.command().environment());
-        spec.command().workingDirectory().ifPresent(folder -> line(" Dir:\t\t" + folder));
+        listLine(" Command:\t", spec.command().entrypoint());
+        listLine(" Args:\t\t", spec.command().arguments());
+        listLine(" Env:\t\t", spec.command().environment());
+        spec.command().workingDirectory().ifPresent(directory -> line(" Dir:\t\t" + directory));
         spec.command().user().ifPresent(user -> line(" User:\t\t" + user));
         spec.command().init().ifPresent(init -> line(" Init:\t\t" + init));
         if (!spec.mounts().isEmpty()) {
@@ -162,7 +162,7 @@ public final class ServiceSummary {
         }
     }
 
-    private void words(String title, List<String> words) {
+    private void listLine(String title, List<String> words) {
         if (!words.isEmpty()) {
             line(title + String.join(" ", words) + " ");
         }
@@ -217,7 +217,7 @@ public final class ServiceSummary {
     }
 
     private void network() {
-        words(
+        listLine(
                 "Networks:\t",
                 SpecDetails.networks(state.spec()).stream()
                         .map(NetworkAttachment::network)

@@ -60,7 +60,7 @@ public final class TaskRows {
     private static final List<String> DESIRED =
             List.of("ready", "running", "complete", "shutdown", "remove", "accepted");
 
-    private final Responses.Tasks answer;
+    private final Responses.Tasks response;
     private final Options options;
     private final Map<NodeId, Node> nodes = new TreeMap<>();
 
@@ -77,10 +77,10 @@ public final class TaskRows {
 
     private record Named(String name, ServiceState service, Task task) {}
 
-    private TaskRows(Responses.Tasks answer, Options options) {
-        this.answer = answer;
+    private TaskRows(Responses.Tasks response, Options options) {
+        this.response = response;
         this.options = options;
-        answer.nodes().forEach(node -> nodes.put(node.id(), node));
+        response.nodes().forEach(node -> nodes.put(node.id(), node));
     }
 
     /** Parses the {@code --filter} flags of this list. */
@@ -90,8 +90,8 @@ public final class TaskRows {
         return filters;
     }
 
-    public static List<Value.Struct> of(Responses.Tasks answer, Filters filters, Options options) {
-        return new TaskRows(answer, options).rows(filters);
+    public static List<Value.Struct> of(Responses.Tasks response, Filters filters, Options options) {
+        return new TaskRows(response, options).rows(filters);
     }
 
     /**
@@ -119,9 +119,9 @@ public final class TaskRows {
     }
 
     /** Returns the warnings of the listed tasks that should be running. */
-    public static List<Warning> warnings(Responses.Tasks answer, Filters filters, Options options) {
+    public static List<Warning> warnings(Responses.Tasks response, Filters filters, Options options) {
         var names = new LinkedHashMap<String, List<String>>();
-        var rows = new TaskRows(answer, options);
+        var rows = new TaskRows(response, options);
         for (Named named : rows.tasks(filters)) {
             if (named.task().wanted()) {
                 for (String text : rows.warnings(named)) {
@@ -148,7 +148,7 @@ public final class TaskRows {
 
     private List<Named> tasks(Filters filters) {
         var tasks = new ArrayList<Named>();
-        for (ServiceState service : answer.services()) {
+        for (ServiceState service : response.services()) {
             for (Task task : service.tasks()) {
                 var named = new Named(name(service, task), service, task);
                 if (fits(named, filters)) {
@@ -216,7 +216,7 @@ public final class TaskRows {
     }
 
     private ServiceSpec spec(Named named) {
-        return Optional.ofNullable(answer.specs().get(named.task().spec()))
+        return Optional.ofNullable(response.specs().get(named.task().spec()))
                 .orElse(named.service().spec());
     }
 

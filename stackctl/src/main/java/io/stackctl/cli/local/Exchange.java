@@ -30,7 +30,7 @@ final class Exchange {
     private static final int REFUSED_STREAM = 7;
 
     private final FrameSocket socket;
-    private final LocalResponse answer;
+    private final LocalResponse response;
 
     // The send windows, in bytes: for the connection, for this stream, and the initial value for a stream.
     private long connectionWindow = FIRST_WINDOW;
@@ -42,13 +42,13 @@ final class Exchange {
 
     private int taken;
 
-    Exchange(FrameSocket socket, LocalResponse answer, int window) {
+    Exchange(FrameSocket socket, LocalResponse response, int window) {
         this.window = window;
         this.socket = socket;
-        this.answer = answer;
+        this.response = response;
     }
 
-    void ask(byte[] headers, byte[] question) throws IOException, CallEndedException {
+    void send(byte[] headers, byte[] request) throws IOException, CallEndedException {
         var out = new ByteArrayOutputStream(FrameSocket.BODY_BYTES);
         out.writeBytes("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(StandardCharsets.ISO_8859_1));
         // Disable the HPACK dynamic table and server push.
@@ -63,13 +63,13 @@ final class Exchange {
         put(out, FrameSocket.WINDOW_UPDATE, 0, 0, number(Integer.MAX_VALUE - FIRST_WINDOW));
         putHeaders(out, headers);
 
-        var data = ByteBuffer.allocate(LocalResponse.PREFIX_BYTES + question.length)
+        var data = ByteBuffer.allocate(LocalResponse.PREFIX_BYTES + request.length)
                 .put((byte) 0)
-                .putInt(question.length)
-                .put(question)
+                .putInt(request.length)
+                .put(request)
                 .array();
         int sent = 0;
-        while (sent < data.length && !answer.complete()) {
+        while (sent < data.length && !response.complete()) {
             int length = (int) Math.min(
                     Math.min(connectionWindow, streamWindow), Math.min(data.length - sent, FrameSocket.BODY_BYTES));
             if (length > 0) {
@@ -99,7 +99,7 @@ final class Exchange {
 
     /** Sends a window update for the bytes received so far. */
     void more() throws IOException, CallEndedException {
-        if (taken >= window / 2 && !answer.complete()) {
+        if (taken >= window / 2 && !response.complete()) {
             var out = new ByteArrayOutputStream();
             put(out, FrameSocket.WINDOW_UPDATE, 0, 0, number(taken));
             put(out, FrameSocket.WINDOW_UPDATE, 0, STREAM, number(taken));
@@ -143,18 +143,18 @@ final class Exchange {
             }
             case FrameSocket.DATA -> {
                 taken += frame.body().remaining();
-                answer.data(content(frame), frame.has(END_STREAM));
+                response.data(content(frame), frame.has(END_STREAM));
             }
             case FrameSocket.HEADERS, FrameSocket.CONTINUATION ->
-                answer.headers(
+                response.headers(
                         content(frame),
                         frame.has(END_HEADERS),
                         frame.type() == FrameSocket.HEADERS && frame.has(END_STREAM));
-            case FrameSocket.RESET -> answer.end(reset(frame.body().getInt()));
+            case FrameSocket.RESET -> response.end(reset(frame.body().getInt()));
             case FrameSocket.GO_AWAY -> {
                 // The call continues unless it arrived too late, in which case the daemon has not processed it.
                 if (frame.body().getInt() < STREAM) {
-                    answer.end(Status.UNAVAILABLE.withDescription("the daemon is shutting down"));
+                    response.end(Status.UNAVAILABLE.withDescription("the daemon is shutting down"));
                 }
             }
             default -> {

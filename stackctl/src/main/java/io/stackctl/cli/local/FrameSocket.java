@@ -32,7 +32,7 @@ final class FrameSocket implements AutoCloseable {
     private final SocketChannel socket;
     private final Selector selector;
     private final SelectionKey key;
-    private final TimeBudget patience;
+    private final TimeBudget timeout;
     private final ByteBuffer received = ByteBuffer.allocate(64 << 10).flip();
 
     /** @param stream 0 for the connection itself */
@@ -48,19 +48,19 @@ final class FrameSocket implements AutoCloseable {
         long left() throws CallEndedException;
     }
 
-    private FrameSocket(SocketChannel socket, Selector selector, SelectionKey key, TimeBudget patience) {
+    private FrameSocket(SocketChannel socket, Selector selector, SelectionKey key, TimeBudget timeout) {
         this.socket = socket;
         this.selector = selector;
         this.key = key;
-        this.patience = patience;
+        this.timeout = timeout;
     }
 
-    static FrameSocket open(Path path, TimeBudget patience) throws IOException {
+    static FrameSocket open(Path path, TimeBudget timeout) throws IOException {
         var socket = SocketChannel.open(UnixDomainSocketAddress.of(path));
         try {
             socket.configureBlocking(false);
             var selector = socket.provider().openSelector();
-            return new FrameSocket(socket, selector, socket.register(selector, SelectionKey.OP_READ), patience);
+            return new FrameSocket(socket, selector, socket.register(selector, SelectionKey.OP_READ), timeout);
         } catch (IOException failure) {
             socket.close();
             throw failure;
@@ -129,10 +129,10 @@ final class FrameSocket implements AutoCloseable {
     private boolean await(int operation) throws IOException, CallEndedException {
         key.interestOps(operation);
         // Rounded up, because a timeout of 0 would block forever.
-        int ready = selector.select(TimeUnit.NANOSECONDS.toMillis(patience.left()) + 1);
+        int ready = selector.select(TimeUnit.NANOSECONDS.toMillis(timeout.left()) + 1);
         selector.selectedKeys().clear();
         // A cancellation or timeout during the wait ends the call even if the socket is ready.
-        patience.left();
+        timeout.left();
         return ready > 0;
     }
 

@@ -32,11 +32,11 @@ final class LocalCall<Q, R> extends ClientCall<Q, R> {
 
     private @Nullable Listener<R> listener;
     private Metadata headers = new Metadata();
-    private byte[] question = {};
+    private byte[] request = {};
 
     // Accessed only by the thread that performs the call.
     private final Deque<byte[]> arrived = new ArrayDeque<>();
-    private boolean headersTold;
+    private boolean headersDelivered;
 
     /** The number of further messages that the listener has requested. */
     private long wanted;
@@ -72,7 +72,7 @@ final class LocalCall<Q, R> extends ClientCall<Q, R> {
     @Override
     public void sendMessage(Q message) {
         try (var stream = method.streamRequest(message)) {
-            question = stream.readAllBytes();
+            request = stream.readAllBytes();
         } catch (IOException impossible) {
             throw new IllegalStateException("cannot read an in-memory message", impossible);
         }
@@ -89,12 +89,12 @@ final class LocalCall<Q, R> extends ClientCall<Q, R> {
 
     @Override
     public void halfClose() {
-        var told = listener;
-        if (told == null) {
+        var receiver = listener;
+        if (receiver == null) {
             throw new IllegalStateException("the call has not started");
         }
         if (single) {
-            make(told, Runnable::run);
+            perform(receiver, Runnable::run);
             return;
         }
         channel.begins(this);
@@ -102,32 +102,32 @@ final class LocalCall<Q, R> extends ClientCall<Q, R> {
         // Not a virtual thread, because starting the first virtual thread takes longer than the call.
         Thread.ofPlatform().daemon().name("daemon-answers").start(() -> {
             try {
-                make(told, executor);
+                perform(receiver, executor);
             } catch (RuntimeException | Error fault) {
                 // A bug in the CLI. The waiting caller must still be notified.
                 var status = Status.INTERNAL
                         .withDescription("cannot read the response: " + fault)
                         .withCause(fault);
-                executor.execute(() -> told.onClose(status, new Metadata()));
+                executor.execute(() -> receiver.onClose(status, new Metadata()));
             } finally {
                 channel.ended(this);
             }
         });
     }
 
-    private void make(Listener<R> told, Executor executor) {
-        var answer = new LocalResponse(channel.answerBytes, channel.metadataBytes, arrived::add);
-        var status = status(answer, told, executor);
-        executor.execute(() -> told.onClose(status, answer.trailers()));
+    private void perform(Listener<R> listener, Executor executor) {
+        var response = new LocalResponse(channel.responseBytes, channel.metadataBytes, arrived::add);
+        var status = status(response, listener, executor);
+        executor.execute(() -> listener.onClose(status, response.trailers()));
     }
 
     /** Returns the call's status after all received messages have been delivered. */
-    private Status status(LocalResponse answer, Listener<R> told, Executor executor) {
+    private Status status(LocalResponse response, Listener<R> listener, Executor executor) {
         try {
-            var status = received(answer, told, executor);
+            var status = received(response, listener, executor);
             while (!arrived.isEmpty()) {
-                awaitWish();
-                tell(answer, told, executor);
+                awaitDemand();
+                deliver(response, listener, executor);
             }
             return status;
         } catch (CallEndedException ended) {
@@ -140,20 +140,20 @@ final class LocalCall<Q, R> extends ClientCall<Q, R> {
         }
     }
 
-    private Status received(LocalResponse answer, Listener<R> told, Executor executor) throws CallEndedException {
+    private Status received(LocalResponse response, Listener<R> listener, Executor executor) throws CallEndedException {
         try (var open = FrameSocket.open(channel.socket, this::left)) {
             connection = Optional.of(open);
-            var exchange = new Exchange(open, answer, single ? Integer.MAX_VALUE : STREAM_WINDOW);
-            exchange.ask(HeaderBlock.of("/" + method.getFullMethodName(), timed(headers)), question);
-            while (!answer.complete()) {
-                tell(answer, told, executor);
+            var exchange = new Exchange(open, response, single ? Integer.MAX_VALUE : STREAM_WINDOW);
+            exchange.send(HeaderBlock.of("/" + method.getFullMethodName(), timed(headers)), request);
+            while (!response.complete()) {
+                deliver(response, listener, executor);
                 if (arrived.isEmpty()) {
                     exchange.more();
                 }
                 exchange.next();
             }
-            tell(answer, told, executor);
-            return answer.status();
+            deliver(response, listener, executor);
+            return response.status();
         } catch (EOFException gone) {
             return Status.UNAVAILABLE.withDescription(
                     "the daemon closed the connection before responding; check its log for the cause");
@@ -163,19 +163,19 @@ final class LocalCall<Q, R> extends ClientCall<Q, R> {
     }
 
     /** Delivers the received headers, and as many messages as the listener has requested. */
-    private void tell(LocalResponse answer, Listener<R> told, Executor executor) {
-        if (!headersTold && answer.headers().isPresent()) {
-            headersTold = true;
-            var headers = answer.headers().get();
-            executor.execute(() -> told.onHeaders(headers));
+    private void deliver(LocalResponse response, Listener<R> listener, Executor executor) {
+        if (!headersDelivered && response.headers().isPresent()) {
+            headersDelivered = true;
+            var headers = response.headers().get();
+            executor.execute(() -> listener.onHeaders(headers));
         }
-        while (!arrived.isEmpty() && takeWish()) {
+        while (!arrived.isEmpty() && takeDemand()) {
             var message = method.parseResponse(new ByteArrayInputStream(arrived.removeFirst()));
-            executor.execute(() -> told.onMessage(message));
+            executor.execute(() -> listener.onMessage(message));
         }
     }
 
-    private synchronized boolean takeWish() {
+    private synchronized boolean takeDemand() {
         if (wanted == 0) {
             return false;
         }
@@ -183,7 +183,7 @@ final class LocalCall<Q, R> extends ClientCall<Q, R> {
         return true;
     }
 
-    private synchronized void awaitWish() throws CallEndedException, InterruptedException {
+    private synchronized void awaitDemand() throws CallEndedException, InterruptedException {
         while (wanted == 0) {
             TimeUnit.NANOSECONDS.timedWait(this, left());
             left();

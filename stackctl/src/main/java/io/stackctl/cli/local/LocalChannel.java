@@ -27,7 +27,7 @@ public final class LocalChannel extends ManagedChannel {
     static final int OWN_CALLS = 100;
 
     final Path socket;
-    final int answerBytes;
+    final int responseBytes;
     final int metadataBytes;
 
     private final Channel own;
@@ -38,19 +38,19 @@ public final class LocalChannel extends ManagedChannel {
     private boolean closed;
 
     /**
-     * @param answerBytes the maximum size of a response message
+     * @param responseBytes the maximum size of a response message
      * @param metadataBytes the maximum size of the response metadata
      * @param others creates the channel for client-streaming calls
      * @param interceptors the interceptors for all other calls; {@code others} has its own
      */
     public LocalChannel(
             Path socket,
-            int answerBytes,
+            int responseBytes,
             int metadataBytes,
             Supplier<ManagedChannel> others,
             ClientInterceptor... interceptors) {
         this.socket = socket;
-        this.answerBytes = answerBytes;
+        this.responseBytes = responseBytes;
         this.metadataBytes = metadataBytes;
         this.others = others;
         var calls = new Channel() {

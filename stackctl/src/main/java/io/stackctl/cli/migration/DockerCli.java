@@ -74,9 +74,9 @@ final class DockerCli {
                 var output = reader(process.getInputStream(), Limits.OUTPUT_BYTES);
                 var errors = reader(process.getErrorStream(), Limits.ERROR_BYTES);
                 var read = output.get(Limits.CALL.toSeconds(), TimeUnit.SECONDS);
-                var said = errors.get(Limits.CALL.toSeconds(), TimeUnit.SECONDS);
+                var bytes = errors.get(Limits.CALL.toSeconds(), TimeUnit.SECONDS);
                 if (process.waitFor() != 0) {
-                    throw CommandException.error(name + ": " + new String(said, StandardCharsets.UTF_8).strip());
+                    throw CommandException.error(name + ": " + new String(bytes, StandardCharsets.UTF_8).strip());
                 }
                 return read;
             } finally {

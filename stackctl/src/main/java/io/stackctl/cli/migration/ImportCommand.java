@@ -64,7 +64,7 @@ public final class ImportCommand implements Callable<Integer> {
             names = {"-o", "--output"},
             paramLabel = "DIR",
             description = "Directory in which to write STACK.yml for each stack (default: current directory)")
-    private String folder = ".";
+    private String directory = ".";
 
     @Option(names = "--deploy", description = "Deploy the stacks in this cluster and stop them in the old swarm")
     private boolean deploy;
@@ -114,7 +114,7 @@ public final class ImportCommand implements Callable<Integer> {
                 code = next == ExitCode.SUCCESS ? code : next;
             }
             if (!old.alone().isEmpty() && named.isEmpty()) {
-                context.tell("standalone services are not imported: " + String.join(", ", old.alone())
+                context.printNotice("standalone services are not imported: " + String.join(", ", old.alone())
                         + ". Add them to a compose file, or create them with: stackctl service create");
             }
             return code.number();
@@ -139,14 +139,14 @@ public final class ImportCommand implements Callable<Integer> {
             throws ClusterException, InterruptedException {
         try {
             if (new OldServices(old, stack).haveMoved()) {
-                context.tell(
+                context.printNotice(
                         stack + ": already migrated; remove its stopped copy from the old swarm with: docker stack rm "
                                 + stack);
                 return ExitCode.SUCCESS;
             }
             var imported = StackReader.read(old, stack, ExistingObjects.in(client));
             write(imported.spec());
-            imported.notes().forEach(context::tell);
+            imported.notes().forEach(context::printNotice);
             if (!deploy) {
                 context.print(PlanPrinter.text(
                         client.plan(StackRequest.preview(context, imported)),
@@ -161,13 +161,13 @@ public final class ImportCommand implements Callable<Integer> {
             var specs = imported.spec().services();
             return new StackMigration(context, client, old, stack, wait).run(imported, logins(specs), images(specs));
         } catch (CommandException refused) {
-            context.tell(String.valueOf(refused.getMessage()));
+            context.printNotice(String.valueOf(refused.getMessage()));
             return refused.code();
         } catch (ClusterException refused) {
             if (deploy || refused.reason() != ClusterException.Reason.REFUSED) {
                 throw refused;
             }
-            context.tell("stack " + stack + ": " + refused.getMessage());
+            context.printNotice("stack " + stack + ": " + refused.getMessage());
             return ExitCode.ERROR;
         }
     }
@@ -208,7 +208,7 @@ public final class ImportCommand implements Callable<Integer> {
     private void write(StackSpec stack) throws CommandException {
         var exported = StackExport.of(stack);
         var text = exported.file().getBytes(StandardCharsets.UTF_8);
-        var file = Path.of(folder).resolve(stack.name() + ".yml");
+        var file = Path.of(directory).resolve(stack.name() + ".yml");
         try {
             if (Files.exists(file) && Arrays.equals(Files.readAllBytes(file), text)) {
                 return;
@@ -218,8 +218,8 @@ public final class ImportCommand implements Callable<Integer> {
                 fresh.output().write(text);
                 fresh.keep();
             }
-            exported.warnings().forEach(context::tell);
-            context.tell(stack.name() + ": written to " + file.normalize());
+            exported.warnings().forEach(context::printNotice);
+            context.printNotice(stack.name() + ": written to " + file.normalize());
         } catch (FileAlreadyExistsException other) {
             throw CommandException.error(file.normalize()
                     + " already exists with different content: choose another directory with --output");

@@ -10,7 +10,7 @@ final class Limits {
     static final Duration CALL = Duration.ofSeconds(60);
 
     /** The interval for polling whether tasks have started or stopped. */
-    static final Duration LOOK = Duration.ofMillis(250);
+    static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
     /** The startup timeout of the task that reads secrets, whose image may have to be pulled. */
     static final Duration SECRET_TASK = Duration.ofMinutes(2);

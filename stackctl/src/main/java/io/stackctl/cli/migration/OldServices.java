@@ -55,7 +55,7 @@ final class OldServices {
                 throw CommandException.error("the old swarm is still running " + String.join(", ", running) + " after "
                         + limit.get().toSeconds() + " s");
             }
-            TimeUnit.NANOSECONDS.sleep(Limits.LOOK.toNanos());
+            TimeUnit.NANOSECONDS.sleep(Limits.POLL_INTERVAL.toNanos());
         }
     }
 

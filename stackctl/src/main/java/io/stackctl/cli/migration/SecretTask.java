@@ -81,7 +81,7 @@ final class SecretTask {
     private void remove() throws InterruptedException {
         try {
             var _ = swarm.docker().text("service", "rm", name);
-        } catch (CommandException neverMade) {
+        } catch (CommandException notCreated) {
             // The service was never created, and the caller reports why.
         }
     }
@@ -100,7 +100,7 @@ final class SecretTask {
                             status.path("Err").asString(status.path("Message").asString("the task exited")));
                 }
             }
-            TimeUnit.NANOSECONDS.sleep(Limits.LOOK.toNanos());
+            TimeUnit.NANOSECONDS.sleep(Limits.POLL_INTERVAL.toNanos());
         }
         throw CommandException.error("no task started within " + Limits.SECRET_TASK.toSeconds() + " s");
     }

@@ -46,7 +46,7 @@ final class StackMigration {
     ExitCode run(ImportedStack imported, SortedMap<String, String> logins, List<String> images)
             throws CommandException, ClusterException, InterruptedException {
         if (!imported.secrets().isEmpty()) {
-            context.tell(stack + ": reading " + imported.secrets().size() + " secrets from the old swarm");
+            context.printNotice(stack + ": reading " + imported.secrets().size() + " secrets from the old swarm");
         }
         var secrets = SecretTask.read(swarm, imported.secrets(), images);
         share(imported, secrets);
@@ -66,14 +66,14 @@ final class StackMigration {
                 StackInput.author(context),
                 "import",
                 io.stackctl.cli.command.Limits.LOCK_WAIT,
-                holder -> context.tell("waiting: " + holder));
+                holder -> context.printNotice("waiting: " + holder));
     }
 
     /** Creates the objects that several stacks share. As in the old swarm, no stack owns them. */
     private void share(ImportedStack imported, SortedMap<String, Bytes> secrets)
             throws ClusterException, InterruptedException {
         for (var network : imported.sharedNetworks()) {
-            client.networks().create(network).warnings().forEach(context::tell);
+            client.networks().create(network).warnings().forEach(context::printNotice);
         }
         for (var config : imported.configs().values()) {
             if (imported.shared().contains(config.name())) {
@@ -97,12 +97,12 @@ final class StackMigration {
         boolean moved = false;
         try (var _ = new Interruption(this::interrupted)) {
             if (stopFirst) {
-                context.tell(stack + ": stopping the old stack first, because both stacks need "
+                context.printNotice(stack + ": stopping the old stack first, because both stacks need "
                         + String.join(", ", conflicts));
                 old.stop(wait.limit());
             }
             var deployed = client.deploy(request, lock);
-            deployed.warnings().forEach(warning -> context.tell("WARNING: " + warning));
+            deployed.warnings().forEach(warning -> context.printNotice("WARNING: " + warning));
             var printer = wait.printer(context, stack);
             var code = new DeployWait(
                             context, client, new AwaitedStack(stack), Expectation.of(deployed), printer, wait.limit())
@@ -114,7 +114,7 @@ final class StackMigration {
             return code;
         } finally {
             if (!moved) {
-                context.tell(stack + ": rolling back to the old stack");
+                context.printNotice(stack + ": rolling back to the old stack");
                 back(lock);
             }
         }

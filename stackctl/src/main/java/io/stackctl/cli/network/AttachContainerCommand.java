@@ -40,7 +40,7 @@ public final class AttachContainerCommand implements Callable<Integer>, SpecCust
         }
     }
 
-    private final ConnectAction way;
+    private final ConnectAction action;
 
     @Parameters(index = "0", paramLabel = "NETWORK", description = "Name of the network")
     private String network = "";
@@ -48,8 +48,8 @@ public final class AttachContainerCommand implements Callable<Integer>, SpecCust
     @Parameters(index = "1", paramLabel = "CONTAINER", description = "Name or ID of the container")
     private String container = "";
 
-    public AttachContainerCommand(CommandContext context, ConnectAction way) {
-        this.way = way;
+    public AttachContainerCommand(CommandContext context, ConnectAction action) {
+        this.action = action;
     }
 
     /** Accepts and ignores Docker's flags, so that their values are not mistaken for arguments. */
@@ -63,8 +63,8 @@ public final class AttachContainerCommand implements Callable<Integer>, SpecCust
 
     @Override
     public Integer call() throws CommandException {
-        throw CommandException.error("network " + way.word + " applies to individual containers such as " + container
-                + ", but cluster networks are attached to services; use: stackctl service update " + way.flag + " "
+        throw CommandException.error("network " + action.word + " applies to individual containers such as " + container
+                + ", but cluster networks are attached to services; use: stackctl service update " + action.flag + " "
                 + network + " SERVICE");
     }
 }

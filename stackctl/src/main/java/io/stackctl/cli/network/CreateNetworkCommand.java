@@ -102,7 +102,7 @@ public final class CreateNetworkCommand implements Callable<Integer> {
         try (var client = context.connect()) {
             var created = client.networks().create(spec);
             context.printLine(created.id());
-            created.warnings().forEach(warning -> context.tell("WARNING: " + warning));
+            created.warnings().forEach(warning -> context.printNotice("WARNING: " + warning));
         }
         return ExitCode.SUCCESS.number();
     }
@@ -118,8 +118,8 @@ public final class CreateNetworkCommand implements Callable<Integer> {
                     NetworkDraft.pairs(labels),
                     NetworkDraft.pools(NetworkDraft.ofIpv4(subnets), gateways, ranges),
                     NetworkDraft.ipv6(ipv6, subnets));
-        } catch (FlagException wrong) {
-            throw CommandException.error(String.valueOf(wrong.getMessage()));
+        } catch (FlagException invalid) {
+            throw CommandException.error(String.valueOf(invalid.getMessage()));
         }
     }
 }

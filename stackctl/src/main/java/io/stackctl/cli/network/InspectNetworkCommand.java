@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
             "  stackctl network inspect -f '{{range .IPAM.Config}}{{.Subnet}}{{end}}' traefik-public"
         })
 public final class InspectNetworkCommand implements Callable<Integer> {
-    private static final List<String> OF_MACHINES = List.of("bridge", "host", "none", "docker_gwbridge");
+    private static final List<String> ENGINE_NETWORKS = List.of("bridge", "host", "none", "docker_gwbridge");
 
     private final CommandContext context;
 
@@ -69,7 +69,7 @@ public final class InspectNetworkCommand implements Callable<Integer> {
     }
 
     private static String missing(String name, List<String> known) {
-        if (OF_MACHINES.contains(name)) {
+        if (ENGINE_NETWORKS.contains(name)) {
             return "network " + name + " is not a cluster network: each host has its own; run 'docker network inspect "
                     + name + "' on that host";
         }

@@ -38,7 +38,7 @@ public final class RemoveNetworksCommand implements Callable<Integer> {
                 there.removeAll(client.networks().inspect(names).notFound());
             }
             if (!there.isEmpty()) {
-                RemovalOutput.tell(context, client.networks().remove(there));
+                RemovalOutput.printResult(context, client.networks().remove(there));
             }
         }
         return ExitCode.SUCCESS.number();

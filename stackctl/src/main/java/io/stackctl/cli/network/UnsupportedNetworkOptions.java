@@ -59,8 +59,8 @@ final class UnsupportedNetworkOptions {
                 "the cluster assigns addresses itself: omit --ipam-driver and --ipam-opt");
     }
 
-    private static void refuse(boolean asked, String why) throws CommandException {
-        if (asked) {
+    private static void refuse(boolean requested, String why) throws CommandException {
+        if (requested) {
             throw CommandException.error(why);
         }
     }

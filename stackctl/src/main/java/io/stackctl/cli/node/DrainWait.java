@@ -35,36 +35,37 @@ final class DrainWait {
 
     /** {@code name} is the node as the user specified it. */
     ExitCode run(NodeId node, String name) throws ClusterException, InterruptedException {
-        var told = "";
+        var message = "";
         while (true) {
-            var look = client.tasksOn(List.of(node.value()));
-            var left = left(look, node);
+            var listed = client.tasksOn(List.of(node.value()));
+            var left = left(listed, node);
             if (left.isEmpty()) {
                 return ExitCode.SUCCESS;
             }
-            if (isDown(look, node)) {
-                context.tell(name
+            if (isDown(listed, node)) {
+                context.printNotice(name
                         + " is down, so stackctl is not waiting for it; the cluster reschedules its tasks on other nodes: "
                         + left);
                 return ExitCode.SUCCESS;
             }
             var pinned = pinned(node);
             if (!pinned.isEmpty()) {
-                context.tell(name + " keeps running tasks that cannot leave without their data:");
-                pinned.forEach(line -> context.tell("  " + line));
+                context.printNotice(name + " keeps running tasks that cannot leave without their data:");
+                pinned.forEach(line -> context.printNotice("  " + line));
                 return ExitCode.CANNOT_BE_PLACED;
             }
-            if (!left.equals(told)) {
-                context.tell(name + " is still running " + left);
-                told = left;
+            if (!left.equals(message)) {
+                context.printNotice(name + " is still running " + left);
+                message = left;
             }
             if (limit.isPresent() && System.nanoTime() - started >= limit.get().toNanos()) {
-                context.tell("timeout after " + Durations.brief(limit.get()) + ": " + name + " is still running " + left
-                        + "; the cluster continues to move the tasks that fit on other nodes. Run `stackctl node ps "
-                        + name + "` to see the tasks that remain");
+                context.printNotice(
+                        "timeout after " + Durations.brief(limit.get()) + ": " + name + " is still running " + left
+                                + "; the cluster continues to move the tasks that fit on other nodes. Run `stackctl node ps "
+                                + name + "` to see the tasks that remain");
                 return ExitCode.TIMEOUT;
             }
-            TimeUnit.NANOSECONDS.sleep(Limits.DRAIN_LOOK.toNanos());
+            TimeUnit.NANOSECONDS.sleep(Limits.DRAIN_POLL.toNanos());
         }
     }
 
@@ -72,9 +73,9 @@ final class DrainWait {
      * Lists the services with tasks on the node and their task counts, such as {@code demo_web (2)}; empty if there are
      * none.
      */
-    private static String left(Responses.Tasks look, NodeId node) {
+    private static String left(Responses.Tasks listed, NodeId node) {
         var counts = new TreeMap<String, Long>();
-        for (var service : look.services()) {
+        for (var service : listed.services()) {
             long alive = service.tasks().stream()
                     .filter(Task::alive)
                     .filter(task -> task.node().equals(Optional.of(node)))
@@ -89,8 +90,8 @@ final class DrainWait {
     }
 
     /** The tasks of a down node are in an unknown state and cannot be stopped. */
-    private static boolean isDown(Responses.Tasks look, NodeId node) {
-        return look.nodes().stream()
+    private static boolean isDown(Responses.Tasks listed, NodeId node) {
+        return listed.nodes().stream()
                 .anyMatch(found -> found.id().equals(node) && found.status().state() == Node.State.DOWN);
     }
 

@@ -42,7 +42,7 @@ public final class InspectNodeCommand implements Callable<Integer> {
             var named = NodeNames.of(all, names);
             context.print(options.print(
                     named.found(), node -> NodeDetails.of(node, all), node -> NodeDetails.pretty(node, all)));
-            named.tellProblems(context);
+            named.failOnErrors(context);
         }
         return ExitCode.SUCCESS.number();
     }

@@ -38,7 +38,7 @@ public final class ListNodeTasksCommand implements Callable<Integer> {
                 var ids = named.found().stream().map(node -> node.id().value()).toList();
                 context.print(printer.print(client, client.tasksOn(ids)));
             }
-            named.tellProblems(context);
+            named.failOnErrors(context);
         }
         return ExitCode.SUCCESS.number();
     }

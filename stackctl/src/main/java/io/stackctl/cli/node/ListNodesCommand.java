@@ -35,8 +35,8 @@ public final class ListNodesCommand implements Callable<Integer> {
         var listing = list.listing(NodeRows.LAYOUT);
         try (var client = context.connect()) {
             var nodes = client.nodes();
-            OutOfSyncNodes.warnings(nodes.nodes()).forEach(context::tell);
-            NodeConditions.warnings(nodes.nodes()).forEach(context::tell);
+            OutOfSyncNodes.warnings(nodes.nodes()).forEach(context::printNotice);
+            NodeConditions.warnings(nodes.nodes()).forEach(context::printNotice);
             context.print(listing.print(NodeRows.of(nodes, filters)));
         }
         return ExitCode.SUCCESS.number();

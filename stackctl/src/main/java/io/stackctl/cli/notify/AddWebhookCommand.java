@@ -60,9 +60,9 @@ public final class AddWebhookCommand implements Callable<Integer> {
             client.webhooks().add(name, type, url);
         }
         if (url.startsWith("http://")) {
-            context.tell("Warning: with http://, the URL and the notifications are sent unencrypted.");
+            context.printNotice("Warning: with http://, the URL and the notifications are sent unencrypted.");
         }
-        context.tell("To send a test notification, run: stackctl notify test " + name);
+        context.printNotice("To send a test notification, run: stackctl notify test " + name);
         context.printLine(name);
         return ExitCode.SUCCESS.number();
     }

@@ -27,7 +27,7 @@ public final class RemoveWebhooksCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         try (var client = context.connect()) {
-            RemovalOutput.tell(context, client.webhooks().remove(names));
+            RemovalOutput.printResult(context, client.webhooks().remove(names));
         }
         return ExitCode.SUCCESS.number();
     }

@@ -65,13 +65,13 @@ public final class PortsCell {
         Optional<Run> joined(Run next) {
             boolean same = address.equals(next.address) && protocol.equals(next.protocol);
             boolean overlaps = target != targetEnd && next.target <= targetEnd;
-            if (same && follows(publishedEnd, next.published) && follows(targetEnd, next.target) && !overlaps) {
+            if (same && isAdjacent(publishedEnd, next.published) && isAdjacent(targetEnd, next.target) && !overlaps) {
                 return Optional.of(new Run(address, protocol, published, next.publishedEnd, target, next.targetEnd));
             }
             return Optional.empty();
         }
 
-        private static boolean follows(int end, int next) {
+        private static boolean isAdjacent(int end, int next) {
             return next == end || next == end + 1;
         }
 

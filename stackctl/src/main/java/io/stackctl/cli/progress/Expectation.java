@@ -28,7 +28,7 @@ public record Expectation(
     }
 
     /** Returns a copy for a requested rollback. */
-    public Expectation goingBack() {
+    public Expectation forRollback() {
         return new Expectation(revision, stackRevision, changed, steps, unchecked, true);
     }
 

@@ -13,7 +13,7 @@ import java.util.SortedMap;
  * failure.
  */
 final class GitHubProgress implements ProgressPrinter {
-    private final ProgressPrinter look;
+    private final ProgressPrinter printer;
     private final WorkflowCommands commands;
     private final String subject;
     private final SortedMap<String, SourceLocation> places;
@@ -21,8 +21,11 @@ final class GitHubProgress implements ProgressPrinter {
 
     /** {@code places} holds each service's location in the compose files. */
     GitHubProgress(
-            ProgressPrinter look, WorkflowCommands commands, String subject, SortedMap<String, SourceLocation> places) {
-        this.look = look;
+            ProgressPrinter printer,
+            WorkflowCommands commands,
+            String subject,
+            SortedMap<String, SourceLocation> places) {
+        this.printer = printer;
         this.commands = commands;
         this.subject = subject;
         this.places = places;
@@ -45,13 +48,13 @@ final class GitHubProgress implements ProgressPrinter {
     @Override
     public void show(StackView view, List<ProgressEvent> events, Instant now, Optional<Duration> timeLeft) {
         open();
-        look.show(view, events, now, timeLeft);
+        printer.show(view, events, now, timeLeft);
     }
 
     @Override
     public void tick(Instant now, Optional<Duration> timeLeft) {
         open();
-        look.tick(now, timeLeft);
+        printer.tick(now, timeLeft);
     }
 
     @Override
@@ -67,23 +70,23 @@ final class GitHubProgress implements ProgressPrinter {
     @Override
     public void remark(String text, Instant now) {
         fold();
-        look.remark(text, now);
+        printer.remark(text, now);
     }
 
     @Override
     public void over(Optional<String> failure) {
         fold();
-        look.over(failure);
+        printer.over(failure);
     }
 
     @Override
     public Duration interval() {
-        return look.interval();
+        return printer.interval();
     }
 
     @Override
     public void end() {
         fold();
-        look.end();
+        printer.end();
     }
 }

@@ -11,7 +11,7 @@ public final class HeldUpdates {
     /** Returns a note for each held service, with the command that continues its update. Shown with task lists. */
     public static List<String> notes(List<ServiceState> services) {
         return services.stream()
-                .filter(service -> asked(service) && !service.service().stopped())
+                .filter(service -> pausedByUser(service) && !service.service().stopped())
                 .map(service -> service.name() + ": " + state(service) + ", " + why(service) + "; "
                         + (isCanary(service)
                                 ? "continue with: stackctl promote " + target(service)
@@ -27,7 +27,7 @@ public final class HeldUpdates {
     static boolean onlyCanaries(List<ServiceState> services) {
         return !paused(services).isEmpty()
                 && paused(services).stream()
-                        .allMatch(service -> asked(service)
+                        .allMatch(service -> pausedByUser(service)
                                 && isCanary(service)
                                 && !service.service().stopped());
     }
@@ -36,11 +36,11 @@ public final class HeldUpdates {
      * Returns whether every paused service is only waiting for the user to continue it. A stopped service does not
      * count, because it cannot make progress.
      */
-    static boolean onlyAsked(List<ServiceState> services) {
+    static boolean allPausedByUser(List<ServiceState> services) {
         return !paused(services).isEmpty()
                 && paused(services).stream()
-                        .allMatch(
-                                service -> asked(service) && !service.service().stopped());
+                        .allMatch(service ->
+                                pausedByUser(service) && !service.service().stopped());
     }
 
     /** Describes each paused service as its short name and the reason, separated by semicolons. */
@@ -56,7 +56,7 @@ public final class HeldUpdates {
         return service.service().canary().isPresent();
     }
 
-    static boolean asked(ServiceState service) {
+    static boolean pausedByUser(ServiceState service) {
         return service.service().progress() instanceof Progress.Paused paused && paused.asked();
     }
 

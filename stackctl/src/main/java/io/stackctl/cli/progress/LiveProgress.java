@@ -20,7 +20,7 @@ final class LiveProgress implements ProgressPrinter {
 
     private final PrintStream err;
     private final String whole;
-    private final boolean colour;
+    private final boolean color;
     private final IntSupplier width;
     private Optional<StackView> view = Optional.empty();
     private int drawn;
@@ -30,10 +30,10 @@ final class LiveProgress implements ProgressPrinter {
      * Draws on {@code err}. {@code width} is read at each redraw; {@code whole} is the name of the awaited stack or
      * service.
      */
-    LiveProgress(PrintStream err, String whole, boolean colour, IntSupplier width) {
+    LiveProgress(PrintStream err, String whole, boolean color, IntSupplier width) {
         this.err = err;
         this.whole = whole;
-        this.colour = colour;
+        this.color = color;
         this.width = width;
     }
 
@@ -103,7 +103,7 @@ final class LiveProgress implements ProgressPrinter {
             String start = " " + mark.symbol() + " ";
             if (line.startsWith(start)) {
                 String symbol = mark == ServiceView.Mark.MOVING ? FRAMES[frame] : mark.symbol();
-                return " " + (colour ? "\u001b[" + code(mark) + "m" + symbol + "\u001b[0m" : symbol) + " "
+                return " " + (color ? "\u001b[" + code(mark) + "m" + symbol + "\u001b[0m" : symbol) + " "
                         + line.substring(start.length());
             }
         }

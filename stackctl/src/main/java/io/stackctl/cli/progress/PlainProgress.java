@@ -25,7 +25,7 @@ final class PlainProgress implements ProgressPrinter {
 
     private Optional<StackView> last = Optional.empty();
     private Optional<Instant> changed = Optional.empty();
-    private Optional<Instant> spoken = Optional.empty();
+    private Optional<Instant> lastPrinted = Optional.empty();
 
     PlainProgress(PrintStream err, String stack, TimeZone zone) {
         this.err = err;
@@ -43,7 +43,7 @@ final class PlainProgress implements ProgressPrinter {
                             .substring(view.name().length())
                             .strip(),
                     now));
-            spoken = Optional.of(now);
+            lastPrinted = Optional.of(now);
         }
         if (!last.equals(Optional.of(view))) {
             changed = Optional.of(now);
@@ -51,13 +51,13 @@ final class PlainProgress implements ProgressPrinter {
         last = Optional.of(view);
         events.stream()
                 .filter(event -> event.failed().isEmpty())
-                .forEach(event -> say(event.service(), List.of(event.brief()), now));
+                .forEach(event -> print(event.service(), List.of(event.brief()), now));
     }
 
     @Override
     public void tick(Instant now, Optional<Duration> timeLeft) {
-        Instant since = spoken.orElse(now);
-        spoken = Optional.of(since);
+        Instant since = lastPrinted.orElse(now);
+        lastPrinted = Optional.of(since);
         if (Duration.between(since, now).compareTo(Limits.HEARTBEAT) < 0) {
             return;
         }
@@ -66,23 +66,23 @@ final class PlainProgress implements ProgressPrinter {
                         + Durations.brief(
                                 Duration.ofSeconds(Duration.between(then, now).toSeconds())) + " since last change)")
                 .orElse("");
-        say("", List.of("still waiting" + (waiting.isEmpty() ? "" : ": " + waiting) + quiet), now);
+        print("", List.of("still waiting" + (waiting.isEmpty() ? "" : ": " + waiting) + quiet), now);
     }
 
     @Override
     public void failed(ProgressEvent failure, List<String> log, Instant now) {
-        say(failure.service(), List.of(failure.text()), now);
-        say(failure.service(), log, now);
+        print(failure.service(), List.of(failure.text()), now);
+        print(failure.service(), log, now);
     }
 
     @Override
     public void remark(String text, Instant now) {
-        say("", List.of(text), now);
+        print("", List.of(text), now);
     }
 
-    private void say(String service, List<String> lines, Instant now) {
+    private void print(String service, List<String> lines, Instant now) {
         lines.forEach(line -> err.println(line(service, line, now)));
-        spoken = Optional.of(now);
+        lastPrinted = Optional.of(now);
     }
 
     private String line(String service, String text, Instant now) {

@@ -73,8 +73,8 @@ public final class ProgressEvents {
             found.add(ProgressEvent.of(
                     name,
                     label(task, after.nodes()) + "  " + from + TaskDescriptions.well(service) + took(task)
-                            + TaskDescriptions.complaint(task)
-                                    .map(wrong -> ", but " + wrong)
+                            + TaskDescriptions.problem(task)
+                                    .map(invalid -> ", but " + invalid)
                                     .orElse("")));
         } else if (task.phase() == Phase.COMPLETE && earlier.map(Task::alive).orElse(true)) {
             found.add(ProgressEvent.of(name, label(task, after.nodes()) + "  completed" + took(task)));

@@ -18,8 +18,8 @@ public final class ProgressPrinters {
      * Returns a printer for a terminal. {@code whole} is the name of the awaited stack or service; {@code width}
      * supplies the terminal's columns at each redraw.
      */
-    public static ProgressPrinter live(PrintStream err, String whole, boolean colour, IntSupplier width) {
-        return new LiveProgress(err, whole, colour, width);
+    public static ProgressPrinter live(PrintStream err, String whole, boolean color, IntSupplier width) {
+        return new LiveProgress(err, whole, color, width);
     }
 
     /** Returns a printer of timestamped lines for logs. */
@@ -39,8 +39,11 @@ public final class ProgressPrinters {
 
     /** Wraps a printer for GitHub Actions. {@code places} holds the services' source locations by short name. */
     public static ProgressPrinter gitHub(
-            ProgressPrinter look, WorkflowCommands commands, String subject, SortedMap<String, SourceLocation> places) {
-        return new GitHubProgress(look, commands, subject, places);
+            ProgressPrinter printer,
+            WorkflowCommands commands,
+            String subject,
+            SortedMap<String, SourceLocation> places) {
+        return new GitHubProgress(printer, commands, subject, places);
     }
 
     /**
@@ -48,7 +51,7 @@ public final class ProgressPrinters {
      * compose files.
      */
     public static ProgressPrinter reporting(
-            ProgressPrinter look, String stack, List<String> services, Consumer<JUnitReport> target) {
-        return new ReportProgress(look, stack, services, target);
+            ProgressPrinter printer, String stack, List<String> services, Consumer<JUnitReport> target) {
+        return new ReportProgress(printer, stack, services, target);
     }
 }

@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 
 /** Wraps another printer and writes a JUnit report when the wait ends, whatever the outcome. */
 final class ReportProgress implements ProgressPrinter {
-    private final ProgressPrinter look;
+    private final ProgressPrinter printer;
     private final String stack;
     private final List<String> services;
     private final Consumer<JUnitReport> target;
@@ -24,8 +24,8 @@ final class ReportProgress implements ProgressPrinter {
     private boolean written;
 
     /** {@code services} holds the short names from the compose files, for a deploy whose status never arrived. */
-    ReportProgress(ProgressPrinter look, String stack, List<String> services, Consumer<JUnitReport> target) {
-        this.look = look;
+    ReportProgress(ProgressPrinter printer, String stack, List<String> services, Consumer<JUnitReport> target) {
+        this.printer = printer;
         this.stack = stack;
         this.services = services;
         this.target = target;
@@ -35,12 +35,12 @@ final class ReportProgress implements ProgressPrinter {
     public synchronized void show(
             StackView view, List<ProgressEvent> events, Instant now, Optional<Duration> timeLeft) {
         last = Optional.of(view);
-        look.show(view, events, now, timeLeft);
+        printer.show(view, events, now, timeLeft);
     }
 
     @Override
     public void tick(Instant now, Optional<Duration> timeLeft) {
-        look.tick(now, timeLeft);
+        printer.tick(now, timeLeft);
     }
 
     @Override
@@ -48,18 +48,18 @@ final class ReportProgress implements ProgressPrinter {
         var lines = failures.computeIfAbsent(failure.service(), _ -> new ArrayList<>());
         lines.add(failure.text());
         lines.addAll(log);
-        look.failed(failure, log, now);
+        printer.failed(failure, log, now);
     }
 
     @Override
     public void remark(String text, Instant now) {
-        look.remark(text, now);
+        printer.remark(text, now);
     }
 
     /** Writes the report only once, because an interrupt calls this from another thread. */
     @Override
     public synchronized void over(Optional<String> failure) {
-        look.over(failure);
+        printer.over(failure);
         if (!written) {
             written = true;
             target.accept(new JUnitReport(stack, Duration.ofNanos(System.nanoTime() - started), cases(failure)));
@@ -77,8 +77,8 @@ final class ReportProgress implements ProgressPrinter {
             cases.add(new JUnitReport.Case(
                     name, problem, problem.isEmpty() ? List.of() : failures.getOrDefault(name, List.of())));
         }
-        boolean told = cases.stream().anyMatch(each -> each.problem().isPresent());
-        if (failure.isPresent() && !told) {
+        boolean reported = cases.stream().anyMatch(each -> each.problem().isPresent());
+        if (failure.isPresent() && !reported) {
             cases.add(new JUnitReport.Case("(deploy)", failure, List.of()));
         }
         return cases;
@@ -100,11 +100,11 @@ final class ReportProgress implements ProgressPrinter {
 
     @Override
     public Duration interval() {
-        return look.interval();
+        return printer.interval();
     }
 
     @Override
     public void end() {
-        look.end();
+        printer.end();
     }
 }

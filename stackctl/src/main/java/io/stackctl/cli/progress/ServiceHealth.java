@@ -24,10 +24,10 @@ import java.util.regex.Pattern;
  *
  * @param state the state in a few words, such as {@code update failed}
  * @param reason the cause of the state; empty if there is nothing to explain
- * @param culprit the failed task whose log explains the state
+ * @param failed the failed task whose log explains the state
  * @param since when the problem began, as far as the retained tasks show; empty if the state is no problem
  */
-public record ServiceHealth(Level level, String state, String reason, Optional<Task> culprit, Optional<Instant> since) {
+public record ServiceHealth(Level level, String state, String reason, Optional<Task> failed, Optional<Instant> since) {
     /** The end of a stored rollout message, which names the failed task but not its error. */
     private static final Pattern BLAME = Pattern.compile(" due to failure or early termination of task ([\\w-]+)");
 
@@ -53,12 +53,12 @@ public record ServiceHealth(Level level, String state, String reason, Optional<T
         return new Assessment(service, nodes, now, SlotView.of(status, service), Replicas.of(service, nodes)).health();
     }
 
-    private ServiceHealth(Level level, String state, String reason, Optional<Task> culprit) {
-        this(level, state, reason, culprit, culprit.map(task -> task.status().at()));
+    private ServiceHealth(Level level, String state, String reason, Optional<Task> failed) {
+        this(level, state, reason, failed, failed.map(task -> task.status().at()));
     }
 
     private ServiceHealth from(Instant start) {
-        return new ServiceHealth(level, state, reason, culprit, Optional.of(start));
+        return new ServiceHealth(level, state, reason, failed, Optional.of(start));
     }
 
     private static ServiceHealth plain(Level level, String state, String reason) {
@@ -86,25 +86,25 @@ public record ServiceHealth(Level level, String state, String reason, Optional<T
             return switch (service.service().progress()) {
                 case Progress.Paused paused
                 when paused.asked() ->
-                    trouble()
+                    taskProblem()
                             .orElseGet(() -> plain(Level.HELD, HeldUpdates.state(service), paused.why())
                                     .from(paused.at()));
                 case Progress.Paused paused -> failedRollout(paused).from(paused.at());
                 case Progress.Rolling rolling
                 when rolling.direction() == Progress.Direction.BACK ->
-                    trouble()
+                    taskProblem()
                             .orElseGet(() -> rolling.why()
                                     .filter(BLAME.asPredicate())
                                     .map(why -> blamed(Level.WARNING, "rolling back", why)
                                             .from(rolling.startedAt()))
                                     .orElseGet(() -> plain(Level.BUSY, "rolling back", waiting())));
-                case Progress.Rolling _ -> trouble().orElseGet(this::rolling);
+                case Progress.Rolling _ -> taskProblem().orElseGet(this::rolling);
                 case Progress.RolledBack back
                 when back.failed() ->
-                    trouble()
+                    taskProblem()
                             .orElseGet(() -> blamed(Level.WARNING, "rolled back", back.why())
                                     .from(back.at()));
-                case Progress.RolledBack _, Progress.Settled _ -> trouble().orElseGet(this::settled);
+                case Progress.RolledBack _, Progress.Settled _ -> taskProblem().orElseGet(this::settled);
             };
         }
 
@@ -133,11 +133,11 @@ public record ServiceHealth(Level level, String state, String reason, Optional<T
             }
             var id = blame.group(1);
             // A task that keeps restarting pushes the first failure out of the task history.
-            var culprit = newest(task -> task.id().value().equals(id))
+            var failed = newest(task -> task.id().value().equals(id))
                     .or(() -> newest(task -> task.phase().failure()));
-            var cause = culprit.map(this::blame).orElse("a new task failed, and is no longer in the task history");
+            var cause = failed.map(this::blame).orElse("a new task failed, and is no longer in the task history");
             return new ServiceHealth(
-                    level, state, cause + TaskDescriptions.oneLine(why.substring(blame.end())), culprit);
+                    level, state, cause + TaskDescriptions.oneLine(why.substring(blame.end())), failed);
         }
 
         /** A task that stopped a rollout without failing or exiting has missed the progress deadline. */
@@ -157,7 +157,7 @@ public record ServiceHealth(Level level, String state, String reason, Optional<T
         }
 
         /** Problems of the tasks themselves, which can occur in any state of a rollout. */
-        private Optional<ServiceHealth> trouble() {
+        private Optional<ServiceHealth> taskProblem() {
             if (service.spec().schedule().isPresent()) {
                 return unplaced(Level.WARNING).or(this::failedRun);
             }
@@ -208,18 +208,18 @@ public record ServiceHealth(Level level, String state, String reason, Optional<T
 
         private Optional<ServiceHealth> failing(Level level) {
             for (var slot : slots) {
-                var culprit = switch (slot.stage()) {
+                var failed = switch (slot.stage()) {
                     case FAILED -> slot.task();
-                    case UNDER_WAY ->
+                    case IN_PROGRESS ->
                         slot.task()
                                 .filter(task -> task.attempts().consecutive() > 0)
                                 .flatMap(this::predecessor);
                     case DONE -> slot.task().filter(this::crashLoops).flatMap(this::predecessor);
                 };
-                if (culprit.isPresent()) {
+                if (failed.isPresent()) {
                     var state = slot.stage() == SlotView.Stage.FAILED ? "failed" : "restarting";
-                    return Optional.of(new ServiceHealth(level, state, failure(culprit.get()), culprit)
-                            .from(firstFailure(slot.task().orElseThrow(), culprit.get())));
+                    return Optional.of(new ServiceHealth(level, state, failure(failed.get()), failed)
+                            .from(firstFailure(slot.task().orElseThrow(), failed.get())));
                 }
             }
             return Optional.empty();
@@ -304,16 +304,16 @@ public record ServiceHealth(Level level, String state, String reason, Optional<T
 
         /** An error of a running task needs attention. A mere warning, such as an unenforced limit, does not. */
         private ServiceHealth running() {
-            var erring = newest(task -> TaskDescriptions.complaint(task).isPresent()
+            var erring = newest(task -> TaskDescriptions.problem(task).isPresent()
                     && task.status().error().isPresent());
-            var complaint = erring.or(() ->
-                            newest(task -> TaskDescriptions.complaint(task).isPresent()))
-                    .flatMap(task -> TaskDescriptions.complaint(task).map(text -> label(task) + ": " + text))
+            var problem = erring.or(
+                            () -> newest(task -> TaskDescriptions.problem(task).isPresent()))
+                    .flatMap(task -> TaskDescriptions.problem(task).map(text -> label(task) + ": " + text))
                     .orElse("");
             return erring.isPresent()
-                    ? plain(Level.WARNING, "degraded", complaint)
+                    ? plain(Level.WARNING, "degraded", problem)
                             .from(erring.get().status().at())
-                    : plain(Level.OK, TaskDescriptions.well(service), complaint);
+                    : plain(Level.OK, TaskDescriptions.well(service), problem);
         }
 
         private String waiting() {

@@ -41,10 +41,10 @@ public final class ServiceProgress {
         if (service.spec().mode().job()) {
             return "job progress: " + counts + " complete";
         }
-        return "overall progress: " + (goesBack(service) ? "rolling back update: " : "") + counts + " tasks";
+        return "overall progress: " + (isRollingBack(service) ? "rolling back update: " : "") + counts + " tasks";
     }
 
-    private static boolean goesBack(ServiceState service) {
+    private static boolean isRollingBack(ServiceState service) {
         return service.service().progress() instanceof Progress.Rolling rolling
                 && rolling.direction() == Progress.Direction.BACK;
     }

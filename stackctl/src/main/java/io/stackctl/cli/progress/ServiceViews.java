@@ -191,7 +191,7 @@ final class ServiceViews {
         return line(
                 Mark.DONE,
                 completed ? COMPLETED : TaskDescriptions.well(service),
-                complaint().or(this::nextRun).orElseGet(this::changes));
+                problem().or(this::nextRun).orElseGet(this::changes));
     }
 
     private Optional<String> nextRun() {
@@ -203,12 +203,12 @@ final class ServiceViews {
                 .map(next -> "next run in " + Durations.brief(Duration.between(status.at(), next)));
     }
 
-    private Optional<String> complaint() {
+    private Optional<String> problem() {
         return slots.stream()
                 .flatMap(slot -> slot
                         .task()
-                        .flatMap(TaskDescriptions::complaint)
-                        .map(wrong -> slot.label(status.nodes()) + ": " + wrong)
+                        .flatMap(TaskDescriptions::problem)
+                        .map(invalid -> slot.label(status.nodes()) + ": " + invalid)
                         .stream())
                 .findFirst();
     }
@@ -248,11 +248,11 @@ final class ServiceViews {
         return slots.stream()
                 .filter(slot -> !done(slot))
                 .findFirst()
-                .map(this::standing)
+                .map(this::slotStatus)
                 .orElse("");
     }
 
-    private String standing(SlotView slot) {
+    private String slotStatus(SlotView slot) {
         if (slot.task().isEmpty()) {
             return slot.label(status.nodes()) + ": not created yet";
         }

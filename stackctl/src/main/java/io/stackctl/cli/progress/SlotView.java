@@ -29,7 +29,7 @@ record SlotView(Slot slot, Optional<Task> task, Optional<Task> failure, Stage st
     enum Stage {
         /** The task is serving, or has completed successfully, possibly until its next periodic run. */
         DONE,
-        UNDER_WAY,
+        IN_PROGRESS,
         /** The last task failed and will not be replaced. */
         FAILED
     }
@@ -54,7 +54,7 @@ record SlotView(Slot slot, Optional<Task> task, Optional<Task> failure, Stage st
             }
         }
         slots.missing()
-                .forEach(slot -> views.add(new SlotView(slot, Optional.empty(), Optional.empty(), Stage.UNDER_WAY)));
+                .forEach(slot -> views.add(new SlotView(slot, Optional.empty(), Optional.empty(), Stage.IN_PROGRESS)));
         views.sort(Comparator.comparing(SlotView::slot));
         return List.copyOf(views);
     }
@@ -82,7 +82,7 @@ record SlotView(Slot slot, Optional<Task> task, Optional<Task> failure, Stage st
                 .filter(other -> !other.alive() && task.attempts().total() > 0)
                 .findFirst()
                 .filter(other -> other.phase().failure());
-        return new SlotView(place.slot(), current, failure, serves || task.rests(now) ? Stage.DONE : Stage.UNDER_WAY);
+        return new SlotView(place.slot(), current, failure, serves || task.rests(now) ? Stage.DONE : Stage.IN_PROGRESS);
     }
 
     private static Stage ended(ServiceState service, Task task) {
@@ -94,7 +94,7 @@ record SlotView(Slot slot, Optional<Task> task, Optional<Task> failure, Stage st
         }
         // A run-once task that was lost or stopped is not replaced either.
         boolean over = !task.alive() && !task.wanted();
-        return over || task.phase().failure() || task.phase() == Phase.COMPLETE ? Stage.FAILED : Stage.UNDER_WAY;
+        return over || task.phase().failure() || task.phase() == Phase.COMPLETE ? Stage.FAILED : Stage.IN_PROGRESS;
     }
 
     /** Returns a label such as {@code task 3}, or {@code task on node-b} for a global service. */

@@ -55,14 +55,14 @@ public final class TaskDescriptions {
      * Returns the problems of a running task, for example that nothing listens on its port or that its node does not
      * enforce limits.
      */
-    public static Optional<String> complaint(Task task) {
+    public static Optional<String> problem(Task task) {
         if (!task.alive() || task.phase() != Phase.RUNNING) {
             return Optional.empty();
         }
-        var wrong = Stream.concat(task.status().error().stream(), task.status().warnings().stream())
+        var invalid = Stream.concat(task.status().error().stream(), task.status().warnings().stream())
                 .map(TaskDescriptions::oneLine)
                 .toList();
-        return wrong.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", wrong));
+        return invalid.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", invalid));
     }
 
     /** Returns why a task failed, on one line: {@code exit 1 after 2.3s}, {@code exit 137: unhealthy after 40s}. */

@@ -8,9 +8,9 @@ import io.stackctl.release.Release;
 import java.util.List;
 import java.util.Optional;
 
-/** The outcome of a deploy, or {@link UnderWay} while it has none. */
+/** The outcome of a deploy, or {@link InProgress} while it has none. */
 public sealed interface Verdict {
-    record UnderWay() implements Verdict {}
+    record InProgress() implements Verdict {}
 
     record Converged() implements Verdict {}
 
@@ -31,7 +31,7 @@ public sealed interface Verdict {
     /** Derives the outcome as a pure function of the manager's status. */
     static Verdict of(StackStatus status, Expectation expected) {
         if (status.revision().compareTo(expected.revision()) < 0) {
-            return new UnderWay();
+            return new InProgress();
         }
         boolean newer = status.stackRevision() > expected.stackRevision();
         boolean replaced = newer && !takenBack(status, expected);
@@ -43,7 +43,8 @@ public sealed interface Verdict {
                         ? settled(status)
                         : new RolledBack(
                                 status.whyBack().map(TaskDescriptions::oneLine).orElseGet(() -> why(status)));
-            case ROLLING -> replaced && !goingBack(status) ? new Superseded(status.stackRevision()) : new UnderWay();
+            case ROLLING ->
+                replaced && !isRollingBack(status) ? new Superseded(status.stackRevision()) : new InProgress();
             case PAUSED -> replaced ? new Superseded(status.stackRevision()) : paused(status, expected);
             case SETTLED -> newer ? new Superseded(status.stackRevision()) : settled(status);
         };
@@ -54,12 +55,12 @@ public sealed interface Verdict {
         var services = status.services().stream()
                 .filter(service -> !service.service().preDeploy() && !pruned(service, expected))
                 .toList();
-        boolean held = HeldUpdates.onlyCanaries(services) || HeldUpdates.onlyAsked(services);
+        boolean held = HeldUpdates.onlyCanaries(services) || HeldUpdates.allPausedByUser(services);
         if (held && takenBack(status, expected)) {
             return new RolledBack(TaskDescriptions.oneLine(status.whyBack().orElseThrow()));
         }
         if (held && !failedBeforeRollout(status, expected)) {
-            return HeldUpdates.onlyCanaries(services) ? new Canary(HeldUpdates.canaries(services)) : new UnderWay();
+            return HeldUpdates.onlyCanaries(services) ? new Canary(HeldUpdates.canaries(services)) : new InProgress();
         }
         var first = status.whyBack().filter(_ -> takenBack(status, expected));
         return new Failed(first.map(failure -> TaskDescriptions.oneLine(failure) + "; while rolling back: ")
@@ -87,7 +88,7 @@ public sealed interface Verdict {
         return status.whyBack().isPresent() && status.stackRevision() == expected.stackRevision() + 1;
     }
 
-    private static boolean goingBack(StackStatus status) {
+    private static boolean isRollingBack(StackStatus status) {
         return status.services().stream()
                 .anyMatch(service -> service.service().progress() instanceof Progress.Rolling rolling
                         && rolling.direction() == Progress.Direction.BACK);
@@ -108,8 +109,8 @@ public sealed interface Verdict {
             for (SlotView slot : SlotView.of(status, service)) {
                 switch (slot.stage()) {
                     case DONE -> {}
-                    case UNDER_WAY -> {
-                        return new UnderWay();
+                    case IN_PROGRESS -> {
+                        return new InProgress();
                     }
                     case FAILED ->
                         failed = failed.or(() -> slot.task()

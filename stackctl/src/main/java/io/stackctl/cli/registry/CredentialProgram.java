@@ -37,15 +37,15 @@ final class CredentialProgram {
     }
 
     /** Returns the credentials for a server, or empty if the helper has none. */
-    Optional<RegistryLogin> ask(String server) throws CommandException, InterruptedException {
+    Optional<RegistryLogin> get(String server) throws CommandException, InterruptedException {
         try {
             var command = new ProcessBuilder(path(), "get").redirectError(ProcessBuilder.Redirect.INHERIT);
             command.environment().putAll(environment);
             var process = command.start();
             try {
-                var answer = new FutureTask<>(() -> exchange(process, server));
-                Thread.ofVirtual().name(program).start(answer);
-                var text = answer.get(Limits.CREDENTIAL_HELPER.toSeconds(), TimeUnit.SECONDS);
+                var response = new FutureTask<>(() -> exchange(process, server));
+                Thread.ofVirtual().name(program).start(response);
+                var text = response.get(Limits.CREDENTIAL_HELPER.toSeconds(), TimeUnit.SECONDS);
                 return read(server, process.exitValue(), text);
             } finally {
                 process.destroyForcibly();
@@ -59,8 +59,8 @@ final class CredentialProgram {
 
     /** Finds the helper in the user's PATH, which may differ from this process's PATH. */
     private String path() throws CommandException {
-        for (var folder : environment.getOrDefault("PATH", "/usr/bin:/bin").split(File.pathSeparator, -1)) {
-            var file = Path.of(folder.isEmpty() ? "." : folder, program);
+        for (var directory : environment.getOrDefault("PATH", "/usr/bin:/bin").split(File.pathSeparator, -1)) {
+            var file = Path.of(directory.isEmpty() ? "." : directory, program);
             if (Files.isExecutable(file)) {
                 return file.toString();
             }
@@ -73,23 +73,23 @@ final class CredentialProgram {
     private static String exchange(Process process, String server) throws IOException, InterruptedException {
         try (var input = process.getOutputStream()) {
             input.write((server + "\n").getBytes(StandardCharsets.UTF_8));
-        } catch (IOException deaf) {
+        } catch (IOException closedInput) {
             // The helper exited without reading its input; its output has the reason.
         }
-        var answer = process.getInputStream().readNBytes(Limits.CREDENTIAL_BYTES);
+        var response = process.getInputStream().readNBytes(Limits.CREDENTIAL_BYTES);
         process.waitFor();
-        return new String(answer, StandardCharsets.UTF_8);
+        return new String(response, StandardCharsets.UTF_8);
     }
 
-    private Optional<RegistryLogin> read(String server, int code, String answer) throws CommandException {
+    private Optional<RegistryLogin> read(String server, int code, String response) throws CommandException {
         if (code != 0) {
-            if (answer.contains(UNKNOWN)) {
+            if (response.contains(UNKNOWN)) {
                 return Optional.empty();
             }
-            var said = answer.lines().findFirst().orElse("exited with code " + code);
-            throw failed(server, said);
+            var message = response.lines().findFirst().orElse("exited with code " + code);
+            throw failed(server, message);
         }
-        var json = DockerConfig.json(answer.getBytes(StandardCharsets.UTF_8))
+        var json = DockerConfig.json(response.getBytes(StandardCharsets.UTF_8))
                 .orElseThrow(() -> failed(server, "the response is not a JSON object"));
         var user = DockerConfig.text(json, "Username").orElse("");
         var secret = DockerConfig.text(json, "Secret").orElse("");

@@ -38,8 +38,8 @@ final class DockerConfig {
      */
     static DockerConfig of(Map<String, String> environment) throws CommandException {
         String home = environment.getOrDefault("HOME", System.getProperty("user.home", "/root"));
-        String folder = environment.getOrDefault("DOCKER_CONFIG", home + "/.docker");
-        Path path = Path.of(folder, "config.json");
+        String directory = environment.getOrDefault("DOCKER_CONFIG", home + "/.docker");
+        Path path = Path.of(directory, "config.json");
         if (!Files.exists(path)) {
             return new DockerConfig(Optional.empty());
         }
@@ -58,7 +58,7 @@ final class DockerConfig {
         String json = context.environment().getOrDefault(VARIABLE, "").strip();
         var root = json.isEmpty() ? Optional.<Yaml.Mapping>empty() : json(json.getBytes(StandardCharsets.UTF_8));
         if (root.isEmpty() && !json.isEmpty()) {
-            context.tell("WARNING: ignoring " + VARIABLE
+            context.printNotice("WARNING: ignoring " + VARIABLE
                     + ": it must be a JSON object in the format of Docker's config.json");
         }
         return new DockerConfig(root);

@@ -31,7 +31,7 @@ public final class RegistryCredentials {
                     .ifPresent(found -> logins.put(host, found.encoded(server)));
         }
         if (logins.isEmpty() && !hosts.isEmpty()) {
-            context.tell("--with-registry-auth: no credentials found for " + String.join(", ", hosts)
+            context.printNotice("--with-registry-auth: no credentials found for " + String.join(", ", hosts)
                     + "; run docker login first");
         }
         return logins;
@@ -41,7 +41,7 @@ public final class RegistryCredentials {
             throws CommandException, InterruptedException {
         var helper = config.helper(server);
         return helper.isPresent()
-                ? new CredentialProgram(helper.get(), context.environment()).ask(server)
+                ? new CredentialProgram(helper.get(), context.environment()).get(server)
                 : config.login(server);
     }
 }

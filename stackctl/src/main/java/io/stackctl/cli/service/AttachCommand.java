@@ -63,18 +63,18 @@ public final class AttachCommand implements Callable<Integer> {
             var detached = new AtomicBoolean();
             var raw = typed ? RawTerminal.enter() : Optional.<RawTerminal>empty();
             try (var remote = client.containers().attach(task.id().value(), input, size)) {
-                var conversation = new TerminalSession(context.terminal(), remote);
+                var session = new TerminalSession(context.terminal(), remote);
                 var in = context.terminal().in();
                 if (typed) {
-                    conversation.followWindow();
-                    conversation.feed(keys.watch(in, () -> {
+                    session.trackWindowSize();
+                    session.feed(keys.watch(in, () -> {
                         detached.set(true);
                         remote.cancel();
                     }));
                 } else if (input) {
-                    conversation.feed(in);
+                    session.feed(in);
                 }
-                return conversation.show();
+                return session.show();
             } catch (ClusterException ended) {
                 if (detached.get()) {
                     return ExitCode.SUCCESS.number();

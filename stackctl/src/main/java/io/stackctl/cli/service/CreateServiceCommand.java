@@ -58,9 +58,9 @@ public final class CreateServiceCommand implements Callable<Integer>, SpecCustom
     @Override
     public Integer call() throws Exception {
         var spec = flags.edited(blank(), context.environment());
-        var question = options.question(context, spec, true);
+        var request = options.request(context, spec, true);
         try (var client = context.connect()) {
-            var created = client.createService(question);
+            var created = client.createService(request);
             context.printLine(created.id());
             return new ServiceWait(context, client, options.wait)
                     .run("creation", created)

@@ -22,10 +22,10 @@ final class DetachKeys {
     }
 
     static DetachKeys parse(String text) throws CommandException {
-        var words = text.split(",", -1);
-        var keys = new byte[words.length];
-        for (int i = 0; i < words.length; i++) {
-            var key = KEY.matcher(words[i]);
+        var fields = text.split(",", -1);
+        var keys = new byte[fields.length];
+        for (int i = 0; i < fields.length; i++) {
+            var key = KEY.matcher(fields[i]);
             if (!key.matches()) {
                 throw CommandException.error("invalid detach keys \"" + text
                         + "\": expected a comma-separated list of letters or ctrl-LETTER, such as ctrl-p,ctrl-q");

@@ -85,14 +85,14 @@ public final class ExecCommand implements Callable<Integer>, SpecCustomizer {
                     program);
             var raw = typed ? RawTerminal.enter() : Optional.<RawTerminal>empty();
             try (var remote = client.containers().exec(order)) {
-                var conversation = new TerminalSession(context.terminal(), remote);
+                var session = new TerminalSession(context.terminal(), remote);
                 if (interactive) {
-                    conversation.feed(context.terminal().in());
+                    session.feed(context.terminal().in());
                 }
                 if (raw.isPresent()) {
-                    conversation.followWindow();
+                    session.trackWindowSize();
                 }
-                return conversation.show();
+                return session.show();
             } finally {
                 raw.ifPresent(RawTerminal::close);
             }

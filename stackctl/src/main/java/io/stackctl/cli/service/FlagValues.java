@@ -101,8 +101,8 @@ final class FlagValues {
     ServiceSpec edited(ServiceSpec spec, Map<String, String> ofUser) throws CommandException {
         try {
             return ServiceFlags.edited(spec, flags, this::values, ofUser);
-        } catch (FlagException wrong) {
-            throw CommandException.error(String.valueOf(wrong.getMessage()));
+        } catch (FlagException invalid) {
+            throw CommandException.error(String.valueOf(invalid.getMessage()));
         }
     }
 }

@@ -39,10 +39,10 @@ public final class InspectServiceCommand implements Callable<Integer> {
         options.check();
         var now = context.clock().instant();
         try (var client = context.connect()) {
-            var answer = client.services(Optional.empty(), services);
+            var response = client.services(Optional.empty(), services);
             context.print(
-                    options.print(answer.services(), ServiceDetails::of, service -> ServiceSummary.of(service, now)));
-            ServiceNames.refuse(context, client, answer.notFound());
+                    options.print(response.services(), ServiceDetails::of, service -> ServiceSummary.of(service, now)));
+            ServiceNames.refuse(context, client, response.notFound());
         }
         return ExitCode.SUCCESS.number();
     }

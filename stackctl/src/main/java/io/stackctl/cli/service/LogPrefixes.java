@@ -42,12 +42,12 @@ final class LogPrefixes {
         return (options.timestamps() ? line.at() + " " : "") + name + " ".repeat(widest - name.length() + 4) + "| ";
     }
 
-    private void learn(Tasks answer) {
+    private void learn(Tasks response) {
         Map<String, String> hostnames = new HashMap<>();
-        answer.nodes()
+        response.nodes()
                 .forEach(node ->
                         hostnames.put(node.id().value(), node.description().hostname()));
-        for (var service : answer.services()) {
+        for (var service : response.services()) {
             String name =
                     options.resolve() ? service.name() : service.service().id().value();
             for (Task task : service.tasks()) {

@@ -32,7 +32,7 @@ public final class RemoveServicesCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         try (var client = context.connect()) {
-            RemovalOutput.tell(context, client.removeServices(services));
+            RemovalOutput.printResult(context, client.removeServices(services));
         }
         return ExitCode.SUCCESS.number();
     }

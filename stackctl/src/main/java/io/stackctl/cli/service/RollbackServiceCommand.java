@@ -37,9 +37,9 @@ public final class RollbackServiceCommand implements Callable<Integer> {
 
     static ExitCode back(CommandContext context, ClusterClient client, WaitOptions wait, String service)
             throws Exception {
-        var begun = client.rollbackService(service);
+        var started = client.rollbackService(service);
         context.printLine(service);
         return new ServiceWait(context, client, wait)
-                .run("rollback", begun, Expectation.of(begun).goingBack());
+                .run("rollback", started, Expectation.of(started).forRollback());
     }
 }

@@ -119,13 +119,13 @@ public final class RunCommand implements Callable<Integer>, SpecCustomizer {
             var spec = service.isPresent()
                     ? OneOffTask.like(service.get().spec(), name(service.get().name()), changes)
                     : OneOffTask.of(image(), name("run"), changes);
-            var made = client.createService(question(spec, service.isEmpty()));
+            var created = client.createService(request(spec, service.isEmpty()));
             if (detach) {
-                context.printLine(made.name());
+                context.printLine(created.name());
                 return ExitCode.SUCCESS.number();
             }
-            try (var _ = new Interruption(() -> end(client, made.id()))) {
-                return followToEnd(client, made.id());
+            try (var _ = new Interruption(() -> end(client, created.id()))) {
+                return followToEnd(client, created.id());
             }
         }
     }
@@ -160,8 +160,7 @@ public final class RunCommand implements Callable<Integer>, SpecCustomizer {
     }
 
     /** Resolves only a new image, because a service's image is already pinned to a digest. */
-    private Requests.Service question(ServiceSpec spec, boolean newImage)
-            throws CommandException, InterruptedException {
+    private Requests.Service request(ServiceSpec spec, boolean newImage) throws CommandException, InterruptedException {
         var credentials = registryAuth
                 ? RegistryCredentials.of(context, List.of(spec.container().image()))
                 : new TreeMap<String, String>();
@@ -180,11 +179,11 @@ public final class RunCommand implements Callable<Integer>, SpecCustomizer {
 
     private int follow(ClusterClient client, String id)
             throws CommandException, ClusterException, InterruptedException {
-        var question = new Requests.Logs("", List.of(id), true, Optional.empty(), Optional.empty(), Optional.empty());
-        try (var feed = client.logs(question, this::warn)) {
-            var told = "";
+        var request = new Requests.Logs("", List.of(id), true, Optional.empty(), Optional.empty(), Optional.empty());
+        try (var feed = client.logs(request, this::warn)) {
+            var message = "";
             while (true) {
-                var line = feed.next(Limits.TASK_LOOK);
+                var line = feed.next(Limits.TASK_POLL);
                 if (line.isPresent()) {
                     print(line.get());
                     continue;
@@ -194,10 +193,10 @@ public final class RunCommand implements Callable<Integer>, SpecCustomizer {
                 if (task.filter(OneOffTask::isOver).isPresent()) {
                     return end(feed, task.get());
                 }
-                var trouble = task.flatMap(it -> trouble(it, tasks.nodes())).orElse("");
-                if (!trouble.isEmpty() && !trouble.equals(told)) {
-                    told = trouble;
-                    warn(trouble);
+                var problem = task.flatMap(it -> problem(it, tasks.nodes())).orElse("");
+                if (!problem.isEmpty() && !problem.equals(message)) {
+                    message = problem;
+                    warn(problem);
                 }
             }
         }
@@ -212,7 +211,7 @@ public final class RunCommand implements Callable<Integer>, SpecCustomizer {
         return tasks;
     }
 
-    private static Optional<String> trouble(Task task, List<Node> nodes) {
+    private static Optional<String> problem(Task task, List<Node> nodes) {
         return nodes.stream()
                 .filter(node -> task.node().equals(Optional.of(node.id())))
                 .filter(node -> node.status().state() == Node.State.DOWN)

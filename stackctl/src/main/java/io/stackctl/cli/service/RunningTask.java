@@ -53,11 +53,11 @@ public final class RunningTask {
         if (!named.isEmpty() || name.length() < ID_LEAST) {
             return named;
         }
-        var begun = tasks(services, (_, task) -> task.id().value().startsWith(name));
-        if (begun.size() > 1) {
+        var started = tasks(services, (_, task) -> task.id().value().startsWith(name));
+        if (started.size() > 1) {
             throw CommandException.error("several task IDs start with " + name + ": use a longer prefix");
         }
-        return begun;
+        return started;
     }
 
     /** {@code wanted} receives the service's name and the task. */

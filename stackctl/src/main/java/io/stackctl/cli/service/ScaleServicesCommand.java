@@ -81,13 +81,13 @@ public final class ScaleServicesCommand implements Callable<Integer> {
 
     private static ServiceChanged scale(ClusterClient client, String name, int replicas) throws Exception {
         var live = ServiceNames.find(client, name);
-        var question = new Requests.Service(
+        var request = new Requests.Service(
                 scaled(live.spec(), replicas),
                 false,
                 false,
                 new TreeMap<>(),
                 live.service().stopped());
-        return client.updateService(live.service(), question);
+        return client.updateService(live.service(), request);
     }
 
     private static ServiceSpec scaled(ServiceSpec spec, int replicas) throws CommandException {

@@ -30,7 +30,7 @@ final class ServiceOptions {
     private boolean allowPending;
 
     /** {@code imageChosen} is true if the image is new, so that its digest needs resolving. */
-    Requests.Service question(CommandContext context, ServiceSpec spec, boolean imageChosen)
+    Requests.Service request(CommandContext context, ServiceSpec spec, boolean imageChosen)
             throws CommandException, InterruptedException {
         var credentials = registryAuth
                 ? RegistryCredentials.of(context, List.of(spec.container().image()))

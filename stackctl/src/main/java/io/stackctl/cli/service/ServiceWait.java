@@ -30,7 +30,7 @@ final class ServiceWait {
     ExitCode run(String verb, ServiceChanged changed, Expectation expected)
             throws ClusterException, InterruptedException {
         context.terminal().flush();
-        changed.warnings().forEach(warning -> context.tell("WARNING: " + warning));
+        changed.warnings().forEach(warning -> context.printNotice("WARNING: " + warning));
         if (options.detach) {
             return ExitCode.SUCCESS;
         }

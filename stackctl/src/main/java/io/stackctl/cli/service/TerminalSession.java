@@ -33,7 +33,7 @@ final class TerminalSession {
         Thread.ofPlatform().daemon().name("stdin").start(() -> pass(input));
     }
 
-    void followWindow() {
+    void trackWindowSize() {
         RawTerminal.onResize(this::resize);
     }
 

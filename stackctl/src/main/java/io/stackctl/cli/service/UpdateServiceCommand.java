@@ -58,8 +58,8 @@ public final class UpdateServiceCommand implements Callable<Integer>, SpecCustom
             }
             ServiceState live = ServiceNames.find(client, service);
             var spec = flags.edited(live.spec(), context.environment());
-            var question = options.question(context, spec, flags.has("--image"));
-            var changed = client.updateService(live.service(), question);
+            var request = options.request(context, spec, flags.has("--image"));
+            var changed = client.updateService(live.service(), request);
             context.printLine(service);
             return new ServiceWait(context, client, options.wait)
                     .run(AwaitedService.UPDATE, changed)

@@ -70,12 +70,12 @@ public final class AbortCommand implements Callable<Integer> {
                     .orElseThrow(() -> CommandException.error("nothing found in stack: " + stack));
             var revision = open(found);
             var message = "aborted revision " + revision.number();
-            var begun = client.rollback(stack, 0, StackInput.author(context), message, allowPending, lock);
-            DataLossText.announce(begun.dataLoss(), context, wait, printer);
+            var started = client.rollback(stack, 0, StackInput.author(context), message, allowPending, lock);
+            DataLossText.announce(started.dataLoss(), context, wait, printer);
             if (wait.detach) {
                 return ExitCode.SUCCESS.number();
             }
-            var expected = Expectation.of(begun).goingBack();
+            var expected = Expectation.of(started).forRollback();
             return new DeployWait(context, client, new AwaitedStack(stack, "abort"), expected, printer, wait.limit())
                     .run()
                     .number();

@@ -20,7 +20,7 @@ final class DataLossText {
             losses.forEach(loss -> printer.remark(
                     "data loss: " + loss.sentence(), context.clock().instant()));
         } else {
-            section(losses).stream().map(TerminalText::singleLine).forEach(context::tell);
+            section(losses).stream().map(TerminalText::singleLine).forEach(context::printNotice);
         }
     }
 

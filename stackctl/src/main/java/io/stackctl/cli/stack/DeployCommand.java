@@ -143,28 +143,28 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand {
         if (keep < 0) {
             throw CommandException.error("--keep must be a number of revisions, 1 or more");
         }
-        var conduct = new Requests.DeploySettings(
+        var settings = new Requests.DeploySettings(
                         plan, Optional.ofNullable(onFailure), keep, Optional.ofNullable(canary))
                 .waiting(wait.limit().filter(_ -> !wait.detach));
         var libraries = ClassPreloading.load(context.host());
-        var question = question(conduct);
-        input.nowHonoured().forEach(context::tell);
+        var request = request(settings);
+        input.nowHonored().forEach(context::printNotice);
         var places = input.places();
-        var look = wait.printer(context, stack, places);
-        var printer = report.around(context, look, stack, List.copyOf(places.keySet()));
+        var inner = wait.printer(context, stack, places);
+        var printer = report.around(context, inner, stack, List.copyOf(places.keySet()));
         libraries.await();
         try {
-            return deploy(question, printer).number();
+            return deploy(request, printer).number();
         } catch (ClusterException | CommandException refused) {
             printer.over(Optional.ofNullable(refused.getMessage()));
             throw refused instanceof ClusterException byCluster ? input.located(context, byCluster) : refused;
         }
     }
 
-    private Requests.Deploy question(Requests.DeploySettings conduct)
+    private Requests.Deploy request(Requests.DeploySettings settings)
             throws CommandException, ClusterException, InterruptedException {
         try {
-            return input.question(context, stack, allowPending || wait.detach, message, conduct);
+            return input.request(context, stack, allowPending || wait.detach, message, settings);
         } catch (CommandException | ClusterException refused) {
             var silent = ProgressPrinters.quiet(context.terminal().err(), stack);
             report.around(context, silent, stack, List.of()).over(Optional.ofNullable(refused.getMessage()));
@@ -172,25 +172,25 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand {
         }
     }
 
-    private ExitCode deploy(Requests.Deploy question, ProgressPrinter printer) throws Exception {
+    private ExitCode deploy(Requests.Deploy request, ProgressPrinter printer) throws Exception {
         try (var client = context.connect()) {
             // Builds come before the lock, so that other deploys do not wait for them.
-            return deploy(client, withImages(client, question, printer), printer);
+            return deploy(client, withImages(client, request, printer), printer);
         }
     }
 
-    private Requests.Deploy withImages(ClusterClient client, Requests.Deploy question, ProgressPrinter printer)
+    private Requests.Deploy withImages(ClusterClient client, Requests.Deploy request, ProgressPrinter printer)
             throws Exception {
         var delivery = push ? ProjectImages.Delivery.REGISTRY : ProjectImages.Delivery.CLUSTER;
         try (var _ = interruption(printer, "interrupted: nothing was changed")) {
-            return input.withImages(context, client, question, delivery, wait.isSilent());
+            return input.withImages(context, client, request, delivery, wait.isSilent());
         }
     }
 
-    private ExitCode deploy(ClusterClient client, Requests.Deploy question, ProgressPrinter printer) throws Exception {
+    private ExitCode deploy(ClusterClient client, Requests.Deploy request, ProgressPrinter printer) throws Exception {
         try (var lock = lock(client, printer)) {
-            var deployed = deploy(client, question, lock, printer);
-            tell(deployed);
+            var deployed = deploy(client, request, lock, printer);
+            printResult(deployed);
             DataLossText.announce(deployed.dataLoss(), context, wait, printer);
             if (wait.detach) {
                 return ExitCode.SUCCESS;
@@ -211,12 +211,12 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand {
         }
     }
 
-    private Deployed deploy(ClusterClient client, Requests.Deploy question, StackLock lock, ProgressPrinter printer)
+    private Deployed deploy(ClusterClient client, Requests.Deploy request, StackLock lock, ProgressPrinter printer)
             throws Exception {
         var unknown = "interrupted: the manager may or may not have accepted the deploy; check with 'stackctl history "
                 + stack + "'";
         try (var _ = interruption(printer, unknown)) {
-            return client.deploy(question, lock);
+            return client.deploy(request, lock);
         }
     }
 
@@ -229,8 +229,8 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand {
     }
 
     /** Prints warnings, then Docker's progress lines on stdout. Unchanged objects get no line. */
-    private void tell(Deployed deployed) {
-        deployed.warnings().forEach(warning -> context.tell("WARNING: " + warning));
+    private void printResult(Deployed deployed) {
+        deployed.warnings().forEach(warning -> context.printNotice("WARNING: " + warning));
         deployed.steps().stream()
                 .sorted(Comparator.comparing((PlanStep step) -> !(step instanceof PlanStep.Remove))
                         .thenComparing(step -> step.subject().kind())

@@ -55,7 +55,7 @@ public final class DiffCommand implements Callable<Integer>, ProjectCommand {
             names = {"-o", "--output"},
             paramLabel = "text|json|markdown",
             description = "Output format: text, json or markdown (default: text)")
-    private PlanFormat look = PlanFormat.TEXT;
+    private PlanFormat planFormat = PlanFormat.TEXT;
 
     @Option(
             names = "--show-values",
@@ -86,17 +86,17 @@ public final class DiffCommand implements Callable<Integer>, ProjectCommand {
     @Override
     public Integer call() throws Exception {
         ClassPreloading.loadForFiles();
-        var conduct = new Requests.DeploySettings("", Optional.empty(), 0);
-        var question = input.question(context, stack, allowPending, "", conduct);
+        var settings = new Requests.DeploySettings("", Optional.empty(), 0);
+        var request = input.request(context, stack, allowPending, "", settings);
         try (var client = context.connect()) {
-            var preview = client.plan(input.withImages(context, client, question, ProjectImages.Delivery.NONE, false));
+            var preview = client.plan(input.withImages(context, client, request, ProjectImages.Delivery.NONE, false));
             var plan = preview.plan();
             var notes = Stream.concat(
-                            input.nowHonoured().stream(),
-                            SocketNotes.of(question.stack().services()).stream())
+                            input.nowHonored().stream(),
+                            SocketNotes.of(request.stack().services()).stream())
                     .toList();
             context.print(
-                    switch (look) {
+                    switch (planFormat) {
                         case TEXT -> PlanPrinter.text(preview, notes);
                         case MARKDOWN -> PlanPrinter.markdown(preview, notes, showValues);
                         case JSON -> PlanJson.of(preview, notes);

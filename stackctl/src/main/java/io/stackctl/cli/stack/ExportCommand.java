@@ -36,7 +36,7 @@ public final class ExportCommand implements Callable<Integer> {
         try (var client = context.connect()) {
             var exported = StackExport.of(client.revisions().describe(stack));
             context.print(exported.file());
-            exported.warnings().forEach(context::tell);
+            exported.warnings().forEach(context::printNotice);
         }
         return ExitCode.SUCCESS.number();
     }

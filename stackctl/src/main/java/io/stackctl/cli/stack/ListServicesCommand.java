@@ -59,9 +59,9 @@ public final class ListServicesCommand implements Callable<Integer>, ProjectComm
             var services = client.services(Optional.of(stack), List.of());
             var rows = ServiceRows.of(services, filters, context.terminal().outIsTerminal());
             ServiceState.quarantines(services.services())
-                    .forEach(quarantine -> context.tell("WARNING: " + quarantine.explanation()));
+                    .forEach(quarantine -> context.printNotice("WARNING: " + quarantine.explanation()));
             if (services.services().isEmpty()) {
-                context.tell("Nothing found in stack: " + stack + StackNames.meant(client, stack));
+                context.printNotice("Nothing found in stack: " + stack + StackNames.meant(client, stack));
             } else {
                 context.print(listing.print(rows));
             }

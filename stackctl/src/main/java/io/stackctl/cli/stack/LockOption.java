@@ -20,11 +20,11 @@ final class LockOption {
                     + "with 0, exit immediately with code 7 if the stack is locked (default: 10m)")
     private Duration wait = Limits.LOCK_WAIT;
 
-    /** {@code say} receives progress messages while waiting. */
+    /** {@code report} receives progress messages while waiting. */
     StackLock take(
-            CommandContext context, ClusterClient client, List<String> stacks, String purpose, Consumer<String> say)
+            CommandContext context, ClusterClient client, List<String> stacks, String purpose, Consumer<String> report)
             throws ClusterException, InterruptedException {
         return client.lock(
-                stacks, StackInput.author(context), purpose, wait, holder -> say.accept("waiting: " + holder));
+                stacks, StackInput.author(context), purpose, wait, holder -> report.accept("waiting: " + holder));
     }
 }

@@ -30,12 +30,12 @@ final class OperationProgress {
      * Prints a line per service. {@code done} is a verb such as {@code Stopping}. {@code already} describes an
      * unchanged service, such as {@code is already stopped}; if it is empty, unchanged services are not reported.
      */
-    static void tell(CommandContext context, Operated operated, String done, String already) {
+    static void printResult(CommandContext context, Operated operated, String done, String already) {
         for (var service : operated.services()) {
             if (service.changed()) {
                 context.printLine(done + " service " + service.name());
             } else if (!already.isEmpty()) {
-                context.tell("service " + service.name() + " " + already);
+                context.printNotice("service " + service.name() + " " + already);
             }
         }
         context.terminal().flush();
@@ -60,7 +60,7 @@ final class OperationProgress {
                             // A stack that fails gets a new revision. Its current one may restore a canary that
                             // outlived a canceled deploy.
                             mayGoBack || service.stack().isPresent()
-                                    ? expectation(operated, service).goingBack()
+                                    ? expectation(operated, service).forRollback()
                                     : expectation(operated, service)));
         }
         return new ArrayList<>(targets.values());

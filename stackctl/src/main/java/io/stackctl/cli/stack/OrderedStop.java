@@ -40,7 +40,7 @@ record OrderedStop(CommandContext context, ClusterClient client, WaitOptions opt
                     wait.run(target.awaited(), stopped.revision());
                 }
             } catch (ClusterException failure) {
-                context.tell("removing all services of " + stack + " at once: " + failure.getMessage());
+                context.printNotice("removing all services of " + stack + " at once: " + failure.getMessage());
             }
         }
     }

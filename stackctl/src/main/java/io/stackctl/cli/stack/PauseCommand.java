@@ -34,7 +34,7 @@ public final class PauseCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         try (var client = context.connect()) {
             var operated = client.operations().operate(Operation.PAUSE, names);
-            OperationProgress.tell(context, operated, "Pausing", "");
+            OperationProgress.printResult(context, operated, "Pausing", "");
             return ExitCode.SUCCESS.number();
         }
     }

@@ -38,7 +38,7 @@ public final class PromoteCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         try (var client = context.connect()) {
             var operated = client.operations().operate(Operation.PROMOTE, names);
-            OperationProgress.tell(context, operated, "Promoting", "");
+            OperationProgress.printResult(context, operated, "Promoting", "");
             return wait.detach
                     ? ExitCode.SUCCESS.number()
                     : OperationProgress.await(

@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
             "Tasks that use a named volume on their node are not moved."
         })
 public final class RebalanceCommand implements Callable<Integer> {
-    private static final Duration LOOK = Duration.ofMillis(500);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
     private final CommandContext context;
 
@@ -63,12 +63,12 @@ public final class RebalanceCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         try (var client = context.connect()) {
             var rebalanced = client.operations().rebalance(names, dryRun);
-            rebalanced.staying().forEach(why -> context.tell("not moved: " + why));
+            rebalanced.staying().forEach(why -> context.printNotice("not moved: " + why));
             for (var move : rebalanced.moves()) {
                 context.printLine(move.name() + ": " + move.from() + " -> " + move.to());
             }
             if (rebalanced.moves().isEmpty()) {
-                context.tell("nothing to move: no task would get a better placement");
+                context.printNotice("nothing to move: no task would get a better placement");
             }
             context.terminal().flush();
             return (dryRun || detach ? ExitCode.SUCCESS : await(client, rebalanced.moves())).number();
@@ -85,11 +85,12 @@ public final class RebalanceCommand implements Callable<Integer> {
                 return ExitCode.SUCCESS;
             }
             if (System.nanoTime() - end > 0) {
-                context.tell("timeout: " + left.size() + " of " + moves.size() + " tasks have not moved yet, including "
-                        + left.getFirst().name() + "; the rebalance continues in the cluster");
+                context.printNotice(
+                        "timeout: " + left.size() + " of " + moves.size() + " tasks have not moved yet, including "
+                                + left.getFirst().name() + "; the rebalance continues in the cluster");
                 return ExitCode.TIMEOUT;
             }
-            TimeUnit.NANOSECONDS.sleep(LOOK.toNanos());
+            TimeUnit.NANOSECONDS.sleep(POLL_INTERVAL.toNanos());
         }
     }
 

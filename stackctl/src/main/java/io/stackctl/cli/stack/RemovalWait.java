@@ -37,7 +37,7 @@ public final class RemovalWait {
             var printer = options.printer(context, stack);
             try (var _ = new Interruption(() -> interrupted(stack));
                     var feed = client.watch(stack, true)) {
-                ExitCode code = follow(stack, revision, feed, printer);
+                ExitCode code = await(stack, revision, feed, printer);
                 if (code != ExitCode.SUCCESS) {
                     return code;
                 }
@@ -48,13 +48,13 @@ public final class RemovalWait {
         return ExitCode.SUCCESS;
     }
 
-    private ExitCode follow(String stack, Revision revision, StackFeed feed, ProgressPrinter printer)
+    private ExitCode await(String stack, Revision revision, StackFeed feed, ProgressPrinter printer)
             throws ClusterException, InterruptedException {
         var expected = new Expectation(revision, 0, true, List.of());
         while (true) {
             var left = countdown.left();
             if (countdown.expired()) {
-                context.tell("timeout after " + Durations.brief(options.timeout) + ": stack " + stack
+                context.printNotice("timeout after " + Durations.brief(options.timeout) + ": stack " + stack
                         + " is still being removed; the removal continues in the cluster");
                 return ExitCode.TIMEOUT;
             }
@@ -84,7 +84,7 @@ public final class RemovalWait {
         if (left.mayEnd() || left.downNodes().isEmpty()) {
             return false;
         }
-        context.tell(
+        context.printNotice(
                 "tasks of " + status.name() + " remain on nodes that are down, and will stop when those nodes return: "
                         + String.join(", ", left.downNodes()));
         return true;

@@ -118,7 +118,7 @@ public final class RemoveStacksCommand implements Callable<Integer>, ProjectComm
     private ExitCode removeAndWait(ClusterClient client) throws Exception {
         Removed removed = remove(client);
         for (String stack : stacks) {
-            tell(client, removed, stack);
+            printResult(client, removed, stack);
         }
         var gone = stacks.stream()
                 .filter(stack -> !removed.notFound().contains(stack))
@@ -148,12 +148,12 @@ public final class RemoveStacksCommand implements Callable<Integer>, ProjectComm
         }
     }
 
-    private void tell(ClusterClient client, Removed removed, String stack) throws Exception {
+    private void printResult(ClusterClient client, Removed removed, String stack) throws Exception {
         if (removed.notFound().contains(stack)) {
-            context.tell("Nothing found in stack: " + stack + StackNames.meant(client, stack));
+            context.printNotice("Nothing found in stack: " + stack + StackNames.meant(client, stack));
             LocalProject.expanded(context, client, stack)
-                    .ifPresent(service ->
-                            context.tell("To remove the project's service, run: stackctl service rm " + service));
+                    .ifPresent(service -> context.printNotice(
+                            "To remove the project's service, run: stackctl service rm " + service));
         }
         removed.objects().stream()
                 .filter(object -> object.stack().equals(stack))

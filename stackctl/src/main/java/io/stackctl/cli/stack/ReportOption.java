@@ -31,8 +31,10 @@ final class ReportOption {
     }
 
     /** {@code services} are the short names of the services in the compose files. */
-    ProgressPrinter around(CommandContext context, ProgressPrinter look, String stack, List<String> services) {
-        return report.isEmpty() ? look : ProgressPrinters.reporting(look, stack, services, all -> write(context, all));
+    ProgressPrinter around(CommandContext context, ProgressPrinter printer, String stack, List<String> services) {
+        return report.isEmpty()
+                ? printer
+                : ProgressPrinters.reporting(printer, stack, services, all -> write(context, all));
     }
 
     private void write(CommandContext context, JUnitReport all) {
@@ -40,9 +42,9 @@ final class ReportOption {
         try {
             Files.writeString(Path.of(file), all.xml());
         } catch (IOException failure) {
-            context.tell("cannot write the report to " + file + ": " + FileErrors.reason(failure));
+            context.printNotice("cannot write the report to " + file + ": " + FileErrors.reason(failure));
         } catch (InvalidPathException notPath) {
-            context.tell("cannot write the report to " + file + ": invalid path");
+            context.printNotice("cannot write the report to " + file + ": invalid path");
         }
     }
 }

@@ -38,7 +38,7 @@ public final class ResumeCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         try (var client = context.connect()) {
             var operated = client.operations().operate(Operation.RESUME, names);
-            OperationProgress.tell(context, operated, "Resuming", "");
+            OperationProgress.printResult(context, operated, "Resuming", "");
             return wait.detach
                     ? ExitCode.SUCCESS.number()
                     : OperationProgress.await(context, client, wait, OperationProgress.targets(operated, "update"));

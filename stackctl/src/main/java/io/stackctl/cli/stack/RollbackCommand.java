@@ -82,12 +82,12 @@ public final class RollbackCommand implements Callable<Integer>, ProjectCommand 
                         List.of(stack),
                         "rollback",
                         text -> printer.remark(text, context.clock().instant()))) {
-            var begun = client.rollback(stack, to, StackInput.author(context), message, allowPending, lock);
-            DataLossText.announce(begun.dataLoss(), context, wait, printer);
+            var started = client.rollback(stack, to, StackInput.author(context), message, allowPending, lock);
+            DataLossText.announce(started.dataLoss(), context, wait, printer);
             if (wait.detach) {
                 return ExitCode.SUCCESS.number();
             }
-            var expected = Expectation.of(begun).goingBack();
+            var expected = Expectation.of(started).forRollback();
             return new DeployWait(context, client, new AwaitedStack(stack), expected, printer, wait.limit())
                     .run()
                     .number();

@@ -55,7 +55,7 @@ public final class StartCommand implements Callable<Integer>, ProjectCommand {
             }
             var started = client.operations()
                     .operate(Operation.START, implied ? names : LocalProject.stacksOrServices(context, client, names));
-            OperationProgress.tell(context, started, "Starting", "is already started");
+            OperationProgress.printResult(context, started, "Starting", "is already started");
             if (wait.detach) {
                 return ExitCode.SUCCESS.number();
             }

@@ -56,7 +56,7 @@ public final class StopCommand implements Callable<Integer>, ProjectCommand {
             }
             var stopped = client.operations()
                     .operate(Operation.STOP, implied ? names : LocalProject.stacksOrServices(context, client, names));
-            OperationProgress.tell(context, stopped, "Stopping", "is already stopped");
+            OperationProgress.printResult(context, stopped, "Stopping", "is already stopped");
             if (wait.detach) {
                 return ExitCode.SUCCESS.number();
             }

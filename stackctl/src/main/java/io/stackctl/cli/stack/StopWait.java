@@ -39,21 +39,21 @@ final class StopWait {
         var printer = options.printer(context, stopped.name());
         try (var _ = new Interruption(() -> interrupted(stopped));
                 var feed = stopped.watch(client)) {
-            return follow(stopped, revision, feed, printer);
+            return await(stopped, revision, feed, printer);
         } finally {
             printer.end();
         }
     }
 
-    private ExitCode follow(Awaited stopped, Revision revision, StackFeed feed, ProgressPrinter printer)
+    private ExitCode await(Awaited stopped, Revision revision, StackFeed feed, ProgressPrinter printer)
             throws ClusterException, InterruptedException {
         var expected = new Expectation(revision, 0, true, List.of());
         while (true) {
             var left = countdown.left();
             if (countdown.expired()) {
-                context.tell("timeout after " + Durations.brief(options.timeout) + ": tasks of " + stopped.name()
+                context.printNotice("timeout after " + Durations.brief(options.timeout) + ": tasks of " + stopped.name()
                         + " are still running; the cluster continues to stop them. Check progress with: "
-                        + stopped.follow());
+                        + stopped.progressCommand());
                 return ExitCode.TIMEOUT;
             }
             Optional<StackStatus> status = feed.next(countdown.atMost(printer.interval()));
@@ -73,22 +73,22 @@ final class StopWait {
             var last =
                     RemainingTasks.of(status.get(), service -> service.service().stopped());
             if (!last.mayEnd()) {
-                tell(stopped, last);
+                report(stopped, last);
                 return ExitCode.SUCCESS;
             }
             var quarantine =
                     ServiceState.quarantines(status.get().services()).stream().findFirst();
             if (quarantine.isPresent()) {
                 printer.end();
-                context.tell(quarantine.get().explanation());
+                context.printNotice(quarantine.get().explanation());
                 return ExitCode.FAILED;
             }
         }
     }
 
-    private void tell(Awaited stopped, RemainingTasks last) {
+    private void report(Awaited stopped, RemainingTasks last) {
         if (!last.downNodes().isEmpty()) {
-            context.tell("tasks of " + stopped.name()
+            context.printNotice("tasks of " + stopped.name()
                     + " remain on nodes that are down, and will stop when those nodes return: "
                     + String.join(", ", last.downNodes()));
         }
@@ -98,6 +98,6 @@ final class StopWait {
         context.terminal()
                 .err()
                 .println("\ninterrupted: the cluster continues to stop the tasks of " + stopped.name()
-                        + ". Check progress with: " + stopped.follow());
+                        + ". Check progress with: " + stopped.progressCommand());
     }
 }

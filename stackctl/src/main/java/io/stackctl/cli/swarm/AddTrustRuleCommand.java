@@ -96,8 +96,8 @@ public final class AddTrustRuleCommand implements Callable<Integer> {
         var rule = rule();
         try (var client = context.connect()) {
             var digest = client.trustRules().add(rule);
-            TrustRuleChecks.risks(rule).forEach(risk -> context.tell("Warning: " + risk + "."));
-            context.tell("Jobs need STACKCTL_HOST=tcp://MANAGER and STACKCTL_CA_DIGEST=" + digest);
+            TrustRuleChecks.risks(rule).forEach(risk -> context.printNotice("Warning: " + risk + "."));
+            context.printNotice("Jobs need STACKCTL_HOST=tcp://MANAGER and STACKCTL_CA_DIGEST=" + digest);
         }
         context.printLine(name);
         return ExitCode.SUCCESS.number();

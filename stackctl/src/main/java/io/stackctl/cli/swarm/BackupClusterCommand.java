@@ -57,7 +57,7 @@ public final class BackupClusterCommand implements Callable<Integer> {
                 var label = feed.label();
                 long size = feed.writeTo(file.output());
                 file.keep();
-                tell(name, label, size);
+                printResult(name, label, size);
             }
         } catch (FileAlreadyExistsException there) {
             throw CommandException.error(
@@ -69,17 +69,17 @@ public final class BackupClusterCommand implements Callable<Integer> {
         return ExitCode.SUCCESS.number();
     }
 
-    private void tell(String name, Label label, long size) {
-        context.tell("cluster " + label.cluster() + " at revision " + label.revision() + ", " + size + " bytes: "
+    private void printResult(String name, Label label, long size) {
+        context.printNotice("cluster " + label.cluster() + " at revision " + label.revision() + ", " + size + " bytes: "
                 + contents(label) + ", join tokens and the root CA key");
-        context.tell(
+        context.printNotice(
                 "Named volumes and uploaded images are not included. After a restore, push the images again, and deploy projects with large bound files again.");
-        context.tell("");
-        context.tell("To restore it, run this command on a host that is not part of a cluster:");
-        context.tell("");
-        context.tell("    stackctl cluster restore --advertise-addr ADDRESS " + name);
-        context.tell("");
-        context.tell("Store the passphrase separately from the file. The backup cannot be read without it, and "
+        context.printNotice("");
+        context.printNotice("To restore it, run this command on a host that is not part of a cluster:");
+        context.printNotice("");
+        context.printNotice("    stackctl cluster restore --advertise-addr ADDRESS " + name);
+        context.printNotice("");
+        context.printNotice("Store the passphrase separately from the file. The backup cannot be read without it, and "
                 + "anyone who has both controls the cluster.");
     }
 

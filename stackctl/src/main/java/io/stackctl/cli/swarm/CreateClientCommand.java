@@ -56,7 +56,7 @@ public final class CreateClientCommand implements Callable<Integer> {
             names = "--docker-certs",
             paramLabel = "DIR",
             description = "Write ca.pem, cert.pem and key.pem to this directory, for use with Docker's tools")
-    private String dockerFolder = "";
+    private String dockerDirectory = "";
 
     @Mixin
     private final ValidityOption valid = new ValidityOption();
@@ -72,12 +72,12 @@ public final class CreateClientCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         var life = valid.duration();
         var grant = access.grant();
-        if (!dockerFolder.isEmpty()) {
+        if (!dockerDirectory.isEmpty()) {
             if (!grant.isAdmin()) {
                 throw CommandException.error(
                         "--docker-certs needs the admin role, because Docker's tools can reach the engine");
             }
-            return writeForDocker(Path.of(dockerFolder), life);
+            return writeForDocker(Path.of(dockerDirectory), life);
         }
         if (output.equals("-")) {
             if (context.terminal().outIsTerminal()) {
@@ -95,7 +95,7 @@ public final class CreateClientCommand implements Callable<Integer> {
             var issued = client.certificates().issue(name, life, grant);
             fresh.output().write(issued.text().getBytes(StandardCharsets.UTF_8));
             fresh.keep();
-            context.tell(ContextCertificate.told(issued.client()));
+            context.printNotice(ContextCertificate.summary(issued.client()));
         } catch (FileAlreadyExistsException there) {
             throw CommandException.error(file + " already exists: choose another file with -o");
         } catch (IOException failure) {
@@ -106,30 +106,30 @@ public final class CreateClientCommand implements Callable<Integer> {
     }
 
     /** Opens all three files before sending the request, so that no certificate is issued that cannot be saved. */
-    private int writeForDocker(Path folder, Duration life) throws Exception {
+    private int writeForDocker(Path directory, Duration life) throws Exception {
         if (!output.isEmpty()) {
             throw CommandException.error("conflicting options: cannot specify both --output and --docker-certs");
         }
         try {
             Files.createDirectories(
-                    folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-            try (var ca = AtomicNewFile.at(folder.resolve("ca.pem"));
-                    var certificate = AtomicNewFile.at(folder.resolve("cert.pem"));
-                    var key = AtomicNewFile.at(folder.resolve("key.pem"));
+                    directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            try (var ca = AtomicNewFile.at(directory.resolve("ca.pem"));
+                    var certificate = AtomicNewFile.at(directory.resolve("cert.pem"));
+                    var key = AtomicNewFile.at(directory.resolve("key.pem"));
                     var client = context.connect()) {
                 var issued = client.certificates().issue(name, life);
                 var files = issued.dockerFiles();
                 write(ca, files.roots());
                 write(certificate, files.certificate());
                 write(key, files.key());
-                context.tell(ContextCertificate.told(issued.client()));
+                context.printNotice(ContextCertificate.summary(issued.client()));
             }
         } catch (FileAlreadyExistsException there) {
             throw CommandException.error(there.getFile() + " already exists: choose another directory");
         } catch (IOException failure) {
-            throw CommandException.error("cannot write to " + folder + ": " + FileErrors.reason(failure));
+            throw CommandException.error("cannot write to " + directory + ": " + FileErrors.reason(failure));
         }
-        context.printLine(folder.toString());
+        context.printLine(directory.toString());
         return ExitCode.SUCCESS.number();
     }
 

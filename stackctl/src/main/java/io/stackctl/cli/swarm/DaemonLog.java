@@ -15,7 +15,7 @@ import java.util.List;
  */
 record DaemonLog(Path file, long from) {
     /** The prefix of the line in which the daemon reports why it exits. */
-    private static final String WORD = "stackd: ";
+    private static final String EXIT_PREFIX = "stackd: ";
 
     /**
      * Explains why the daemon is not running, as a suffix for an error message: the daemon's exit message, or else the
@@ -23,9 +23,9 @@ record DaemonLog(Path file, long from) {
      */
     String cause() {
         var lines = lines();
-        var word = lines.stream().filter(line -> line.startsWith(WORD)).reduce((_, last) -> last);
-        if (word.isPresent()) {
-            return ": " + word.get().substring(WORD.length()) + " (full log: " + file + ")";
+        var reason = lines.stream().filter(line -> line.startsWith(EXIT_PREFIX)).reduce((_, last) -> last);
+        if (reason.isPresent()) {
+            return ": " + reason.get().substring(EXIT_PREFIX.length()) + " (full log: " + file + ")";
         }
         return "; last lines of " + file + ":\n"
                 + String.join("\n", lines.subList(Math.max(0, lines.size() - Limits.DAEMON_LOG_LINES), lines.size()));

@@ -43,7 +43,7 @@ final class DaemonOptions {
         try {
             var client = context.connect();
             if (!dataDirectory.isEmpty() || !engine.isEmpty()) {
-                context.tell("the daemon is already running; --data-dir and --docker-host are ignored");
+                context.printNotice("the daemon is already running; --data-dir and --docker-host are ignored");
             }
             return Optional.of(client);
         } catch (ClusterException none) {

@@ -23,7 +23,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class DaemonStart {
     private static final String HOME = "stackctl.home";
-    private static final Duration LOOK = Duration.ofMillis(100);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     private final CommandContext context;
     private final Path dataDirectory;
@@ -54,7 +54,7 @@ final class DaemonStart {
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
                     .redirectErrorStream(true)
                     .start();
-            context.tell("starting the daemon (process " + process.pid() + ", log in " + log + ")");
+            context.printNotice("starting the daemon (process " + process.pid() + ", log in " + log + ")");
             return await(process, new DaemonLog(log, before));
         } catch (IOException failure) {
             throw CommandException.error("cannot start " + program + ": " + FileErrors.reason(failure));
@@ -90,9 +90,9 @@ final class DaemonStart {
         long end = System.nanoTime() + Limits.DAEMON_START.toNanos();
         while (System.nanoTime() < end) {
             try {
-                return answering();
+                return awaitStatus();
             } catch (ClusterException notYet) {
-                if (process.waitFor(LOOK.toMillis(), TimeUnit.MILLISECONDS)) {
+                if (process.waitFor(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
                     throw failed("the daemon exited with code " + process.exitValue(), log);
                 }
             }
@@ -103,7 +103,7 @@ final class DaemonStart {
     /**
      * Waits for a status response, because the daemon listens before it has rejoined its cluster, which can still fail.
      */
-    private ClusterClient answering() throws CommandException, ClusterException, InterruptedException {
+    private ClusterClient awaitStatus() throws CommandException, ClusterException, InterruptedException {
         var client = context.connect();
         try {
             client.status();

@@ -110,7 +110,7 @@ public final class InitClusterCommand implements Callable<Integer> {
         if (forceNewCluster) {
             return recovered();
         }
-        var question = new Requests.InitCluster(
+        var request = new Requests.InitCluster(
                 address.advertise,
                 address.listen,
                 addressPools,
@@ -134,15 +134,15 @@ public final class InitClusterCommand implements Callable<Integer> {
                         "The daemon was restarted: node " + client.status().nodeId() + " is back in its swarm.");
                 return ExitCode.SUCCESS.number();
             }
-            var made = client.initCluster(question);
-            context.printLine("Swarm initialized: current node (" + made.node() + ") is now a manager.");
+            var created = client.initCluster(request);
+            context.printLine("Swarm initialized: current node (" + created.node() + ") is now a manager.");
             context.printLine("");
-            JoinTokenCommand.printJoin(context, Node.Role.WORKER, made.workerToken());
+            JoinTokenCommand.printJoin(context, Node.Role.WORKER, created.workerToken());
             context.printLine("To add a manager to this swarm, run 'stackctl swarm join-token manager' and follow the"
                     + " instructions.");
             context.printLine("");
-            if (!made.unlockKey().isEmpty()) {
-                UnlockKeyCommand.printUnlock(context, made.unlockKey());
+            if (!created.unlockKey().isEmpty()) {
+                UnlockKeyCommand.printUnlock(context, created.unlockKey());
                 context.printLine("");
                 context.printLine(
                         "A restarted manager starts no tasks until it is unlocked. If all managers reboot, the swarm "

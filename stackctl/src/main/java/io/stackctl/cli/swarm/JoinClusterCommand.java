@@ -62,7 +62,7 @@ public final class JoinClusterCommand implements Callable<Integer> {
                 return ExitCode.SUCCESS.number();
             }
             var joined = join(client);
-            joined.warnings().forEach(warning -> context.tell("WARNING: " + warning));
+            joined.warnings().forEach(warning -> context.printNotice("WARNING: " + warning));
             context.printLine("This node joined a swarm as a " + (joined.manager() ? "manager." : "worker."));
         }
         return ExitCode.SUCCESS.number();

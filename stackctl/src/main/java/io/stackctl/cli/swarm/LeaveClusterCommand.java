@@ -39,7 +39,7 @@ public final class LeaveClusterCommand implements Callable<Integer> {
                         Limits.LEAVE_NOTICE,
                         waited -> "waiting for " + waited.toSeconds()
                                 + "s: this node's containers are stopping; any that are still running after one minute are killed")) {
-            client.leaveCluster(force).forEach(warning -> context.tell("WARNING: " + warning));
+            client.leaveCluster(force).forEach(warning -> context.printNotice("WARNING: " + warning));
         }
         context.printLine("Node left the swarm.");
         return ExitCode.SUCCESS.number();

@@ -30,7 +30,7 @@ final class PassphraseOption {
     /** {@code twice} asks for confirmation, to catch typos in a new passphrase. */
     String read(CommandContext context, boolean twice) throws CommandException {
         var text = given(context);
-        var passphrase = text.isPresent() ? text.get() : asked(context, twice);
+        var passphrase = text.isPresent() ? text.get() : prompt(context, twice);
         if (passphrase.length() < Limits.PASSPHRASE_LEAST) {
             throw CommandException.error(
                     "the passphrase is too short: it must have at least " + Limits.PASSPHRASE_LEAST + " characters");
@@ -64,7 +64,7 @@ final class PassphraseOption {
         }
     }
 
-    private static String asked(CommandContext context, boolean twice) throws CommandException {
+    private static String prompt(CommandContext context, boolean twice) throws CommandException {
         var first = context.terminal()
                 .hidden("Backup passphrase: ")
                 .orElseThrow(() -> CommandException.error("no passphrase given: provide one with --passphrase-file"));

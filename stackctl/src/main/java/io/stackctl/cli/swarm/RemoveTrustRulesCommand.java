@@ -27,7 +27,7 @@ public final class RemoveTrustRulesCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         try (var client = context.connect()) {
-            RemovalOutput.tell(context, client.trustRules().remove(names));
+            RemovalOutput.printResult(context, client.trustRules().remove(names));
         }
         return ExitCode.SUCCESS.number();
     }

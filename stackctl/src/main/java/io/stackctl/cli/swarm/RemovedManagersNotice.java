@@ -7,11 +7,11 @@ import java.util.List;
 final class RemovedManagersNotice {
     private RemovedManagersNotice() {}
 
-    static void tell(CommandContext context, List<String> names) {
+    static void printNotice(CommandContext context, List<String> names) {
         if (names.isEmpty()) {
             return;
         }
-        context.tell("Removed from the cluster: " + String.join(", ", names)
+        context.printNotice("Removed from the cluster: " + String.join(", ", names)
                 + ". These nodes still consider themselves managers. Run \"stackctl swarm leave --force\" on "
                 + "each of them, before its daemon starts again or immediately if it is running, and then join "
                 + "it again.");

@@ -72,8 +72,8 @@ public final class RestoreClusterCommand implements Callable<Integer> {
         try (var backup = open()) {
             var secret = passphrase.read(context, false);
             try (var reached = daemon.reach(context)) {
-                var wish = new DisasterRecoveryClient.Restore(secret, advertise, listen, node);
-                tell(reached.client().disaster().restore(wish, backup));
+                var request = new DisasterRecoveryClient.Restore(secret, advertise, listen, node);
+                printResult(reached.client().disaster().restore(request, backup));
             }
         } catch (IOException failure) {
             throw unreadable(failure);
@@ -93,13 +93,13 @@ public final class RestoreClusterCommand implements Callable<Integer> {
         return CommandException.error("cannot read " + file + ": " + FileErrors.reason(failure));
     }
 
-    private void tell(DisasterRecoveryClient.Restored restored) {
+    private void printResult(DisasterRecoveryClient.Restored restored) {
         var label = restored.label();
         context.printLine("Cluster " + label.cluster() + " restored to its state at " + label.takenAt() + " (revision "
                 + label.revision() + "): " + BackupClusterCommand.contents(label) + ".");
         context.printLine("Current node (" + restored.node() + ") is its only manager.");
         context.printLine("");
-        RemovedManagersNotice.tell(context, restored.dropped());
+        RemovedManagersNotice.printNotice(context, restored.dropped());
         JoinTokenCommand.printJoin(context, Node.Role.WORKER, restored.workerToken());
         if (!restored.unlockKey().isEmpty()) {
             context.printLine("Autolock was enabled when the backup was taken, so it is enabled on this manager.");

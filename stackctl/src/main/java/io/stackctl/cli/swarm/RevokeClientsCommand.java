@@ -33,7 +33,7 @@ public final class RevokeClientsCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         try (var client = context.connect()) {
-            RemovalOutput.tell(context, client.certificates().revoke(names));
+            RemovalOutput.printResult(context, client.certificates().revoke(names));
         }
         return ExitCode.SUCCESS.number();
     }

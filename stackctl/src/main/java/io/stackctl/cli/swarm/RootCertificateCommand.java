@@ -84,15 +84,15 @@ public final class RootCertificateCommand implements Callable<Integer> {
                 return ExitCode.SUCCESS.number();
             }
         }
-        var begun = rotate();
+        var started = rotate();
         if (!detach) {
             // Reconnect with the context's renewed certificate, because the rotation invalidates the old one and
             // closes its connections.
             try (var client = context.connect()) {
-                var root = new RotationWait(context, client, quiet).run(begun.root());
+                var root = new RotationWait(context, client, quiet).run(started.root());
                 if (context.host() instanceof HostAddress.Tcp
-                        && begun.certificate().isEmpty()) {
-                    context.tell(
+                        && started.certificate().isEmpty()) {
+                    context.printNotice(
                             "The rotation is complete, so the client certificate that this command used is no longer "
                                     + "valid. Create a new one on a manager with: stackctl swarm client create; for a context, run: "
                                     + "stackctl context update NAME --certificate-from ssh://root@MANAGER");
@@ -107,22 +107,22 @@ public final class RootCertificateCommand implements Callable<Integer> {
         return digest ? TokenLogin.digest(certificate) + "\n" : certificate;
     }
 
-    private SwarmClient.Begun rotate() throws Exception {
+    private SwarmClient.RotationStarted rotate() throws Exception {
         var renewal = new ContextRenewal(context);
         var own = renewal.outliving();
         try (var client = context.connect()) {
-            var begun = client.swarm()
+            var started = client.swarm()
                     .rotateRoot(
                             new SwarmClient.NextRoot(
                                     ExternalAuthorityOption.text(root),
                                     ExternalAuthorityOption.text(rootKey),
                                     externals.externals(),
                                     certificateLife),
-                            own.map(ContextRenewal.PendingRenewal::wish));
+                            own.map(ContextRenewal.PendingRenewal::request));
             if (own.isPresent()) {
-                var _ = renewal.outlive(own.get(), begun.certificate());
+                var _ = renewal.outlive(own.get(), started.certificate());
             }
-            return begun;
+            return started;
         }
     }
 

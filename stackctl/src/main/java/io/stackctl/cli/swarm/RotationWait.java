@@ -30,7 +30,7 @@ final class RotationWait {
      * empty.
      */
     String run(String wanted) throws CommandException, ClusterException, InterruptedException {
-        var told = "";
+        var message = "";
         var desired = wanted;
         while (true) {
             SwarmClient.Cluster cluster;
@@ -39,23 +39,23 @@ final class RotationWait {
             } catch (ClusterException refused) {
                 return ended(desired, refused);
             }
-            if (told.isEmpty()) {
-                tell("desired root digest: " + digest(cluster.desiredRoot()));
+            if (message.isEmpty()) {
+                printNotice("desired root digest: " + digest(cluster.desiredRoot()));
             }
             desired = cluster.desiredRoot();
             if (!cluster.rotating()) {
-                tell("  rotated TLS certificates:  " + cluster.nodes() + "/" + cluster.nodes() + " nodes");
+                printNotice("  rotated TLS certificates:  " + cluster.nodes() + "/" + cluster.nodes() + " nodes");
                 return cluster.root();
             }
             var progress = "  rotated TLS certificates:  " + cluster.renewed() + "/" + cluster.nodes() + " nodes"
                     + (cluster.waitingFor().isEmpty()
                             ? ""
                             : "; waiting for " + String.join(", ", cluster.waitingFor()));
-            if (!progress.equals(told)) {
-                tell(progress);
-                told = progress;
+            if (!progress.equals(message)) {
+                printNotice(progress);
+                message = progress;
             }
-            TimeUnit.NANOSECONDS.sleep(Limits.ROTATION_LOOK.toNanos());
+            TimeUnit.NANOSECONDS.sleep(Limits.ROTATION_POLL.toNanos());
         }
     }
 
@@ -68,9 +68,9 @@ final class RotationWait {
         return desired;
     }
 
-    private void tell(String line) {
+    private void printNotice(String line) {
         if (!quiet) {
-            context.tell(line);
+            context.printNotice(line);
         }
     }
 

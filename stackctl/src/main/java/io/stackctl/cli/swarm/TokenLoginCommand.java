@@ -68,7 +68,7 @@ public final class TokenLoginCommand implements Callable<Integer> {
             fresh.output().write(issued.text().getBytes(StandardCharsets.UTF_8));
             fresh.keep();
             var client = issued.client();
-            context.tell("Logged in as " + client.name() + " with the role "
+            context.printNotice("Logged in as " + client.name() + " with the role "
                     + client.grant().role().text() + ", until " + client.expires());
         } catch (FileAlreadyExistsException there) {
             throw CommandException.error(

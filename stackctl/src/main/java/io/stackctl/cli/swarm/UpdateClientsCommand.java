@@ -42,7 +42,7 @@ public final class UpdateClientsCommand implements Callable<Integer> {
         }
         var grant = access.grant();
         try (var client = context.connect()) {
-            RemovalOutput.tell(context, client.certificates().update(names, grant));
+            RemovalOutput.printResult(context, client.certificates().update(names, grant));
         }
         return ExitCode.SUCCESS.number();
     }

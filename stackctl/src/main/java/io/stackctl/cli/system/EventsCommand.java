@@ -43,7 +43,7 @@ public final class EventsCommand implements Callable<Integer> {
 
     private static final Map<String, Function<ClusterEvent, List<String>>> FILTERS = new TreeMap<>(Map.of(
             "type",
-            event -> List.of(word(event.type())),
+            event -> List.of(displayName(event.type())),
             "event",
             event -> List.of(event.action()),
             "stack",
@@ -93,13 +93,13 @@ public final class EventsCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         var now = context.clock().instant();
-        var question = new EventFeed.Question(LogsCommand.time(since, now), LogsCommand.time(until, now), follow);
+        var query = new EventFeed.Query(LogsCommand.time(since, now), LogsCommand.time(until, now), follow);
         var wanted = wanted();
         var template = format.isEmpty() || format.equals("json")
                 ? Optional.<GoTemplate>empty()
                 : Optional.of(GoTemplate.parse(format));
         try (var client = context.connect();
-                var feed = client.events(question, this::warn)) {
+                var feed = client.events(query, this::warn)) {
             for (var event = feed.next(); event.isPresent(); event = feed.next()) {
                 if (!fits(event.get(), wanted)) {
                     continue;
@@ -152,7 +152,7 @@ public final class EventsCommand implements Callable<Integer> {
             return Json.compact(value(event));
         }
         var head = "%s  %-7s  %-11s  %s"
-                .formatted(TIME.format(event.at()), word(event.type()), event.action(), event.name());
+                .formatted(TIME.format(event.at()), displayName(event.type()), event.action(), event.name());
         var text = event.message().isEmpty()
                 ? head
                 : head + "  " + event.message().lines().findFirst().orElse("");
@@ -162,7 +162,7 @@ public final class EventsCommand implements Callable<Integer> {
     private static Value value(ClusterEvent event) {
         return new Fields()
                 .put("Time", Value.of(event.at().toString()))
-                .put("Type", Value.of(word(event.type())))
+                .put("Type", Value.of(displayName(event.type())))
                 .put("Event", Value.of(event.action()))
                 .put("ID", Value.of(event.id()))
                 .put("Name", Value.of(event.name()))
@@ -175,7 +175,7 @@ public final class EventsCommand implements Callable<Integer> {
                 .value();
     }
 
-    private static String word(Kind type) {
+    private static String displayName(Kind type) {
         return type.name().toLowerCase(Locale.ROOT);
     }
 }

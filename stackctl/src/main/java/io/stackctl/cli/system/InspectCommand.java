@@ -125,12 +125,12 @@ public final class InspectCommand implements Callable<Integer> {
     /** Finds a task by its ID or a unique ID prefix. */
     private static Optional<Value.Struct> task(ClusterClient client, String id)
             throws CommandException, ClusterException, InterruptedException {
-        var answer = client.tasks(Optional.empty(), List.of());
+        var response = client.tasks(Optional.empty(), List.of());
         var found = new ArrayList<Value.Struct>();
-        for (var service : answer.services()) {
+        for (var service : response.services()) {
             for (var task : service.tasks()) {
                 if (task.id().value().startsWith(id)) {
-                    var spec = answer.specs().getOrDefault(task.spec(), service.spec());
+                    var spec = response.specs().getOrDefault(task.spec(), service.spec());
                     found.add(TaskDetails.of(task, spec, task.addresses().isEmpty() ? List.of() : networks(client)));
                 }
             }

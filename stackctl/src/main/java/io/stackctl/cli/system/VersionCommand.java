@@ -80,7 +80,7 @@ public final class VersionCommand implements Callable<Integer> {
         try (var client = context.connect()) {
             return Optional.of(client.status());
         } catch (ClusterException silent) {
-            context.tell(String.valueOf(silent.getMessage()));
+            context.printNotice(String.valueOf(silent.getMessage()));
             return Optional.empty();
         }
     }
@@ -90,7 +90,7 @@ public final class VersionCommand implements Callable<Integer> {
      * unreachable.
      */
     private static List<Value.Struct> rows(Output output, Optional<DaemonStatus> status) {
-        var tool = row(
+        var client = row(
                 "stackctl",
                 Build.THIS,
                 FieldFormats.newest(),
@@ -99,14 +99,14 @@ public final class VersionCommand implements Callable<Integer> {
         var build = status.map(is -> new Build(is.version(), is.commit())).orElse(new Build("", ""));
         var daemon = row("stackd", build, status.map(DaemonStatus::readsFormat).orElse(0), "", "");
         if (output instanceof Output.Table) {
-            return Stream.of(tool, daemon)
+            return Stream.of(client, daemon)
                     .limit(status.isPresent() ? 2 : 1)
                     .map(Value.Struct::new)
                     .toList();
         }
         daemon.keySet().retainAll(List.of("Version", "Commit", "Formats"));
-        tool.put(DAEMON, new Value.Struct(daemon));
-        return List.of(new Value.Struct(tool));
+        client.put(DAEMON, new Value.Struct(daemon));
+        return List.of(new Value.Struct(client));
     }
 
     /**

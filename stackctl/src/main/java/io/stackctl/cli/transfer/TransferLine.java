@@ -31,7 +31,7 @@ public final class TransferLine implements AutoCloseable {
         began = System.nanoTime();
         shown = began;
         if (!quiet) {
-            tell(text);
+            printNotice(text);
         }
     }
 
@@ -47,7 +47,7 @@ public final class TransferLine implements AutoCloseable {
             write(CLEAR_LINE + line);
             lineOpen = true;
         } else {
-            context.tell(line);
+            context.printNotice(line);
         }
     }
 
@@ -61,9 +61,9 @@ public final class TransferLine implements AutoCloseable {
     }
 
     /** Prints a line even if the progress is suppressed. */
-    public void tell(String text) {
+    public void printNotice(String text) {
         close();
-        context.tell(text);
+        context.printNotice(text);
     }
 
     private void write(String text) {

@@ -36,7 +36,7 @@ import picocli.CommandLine.Parameters;
         })
 public final class TopCommand implements Callable<Integer> {
     private static final Duration EVERY = Duration.ofSeconds(2);
-    private static final Duration LOOK = Duration.ofMillis(100);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     /** The longest wait for a slow node's first samples. */
     private static final Duration FIRST = Duration.ofSeconds(15);
@@ -87,7 +87,7 @@ public final class TopCommand implements Callable<Integer> {
             samples.follow(UsageSamples.nodesOf(services));
             long limit = System.nanoTime() + FIRST.toNanos();
             while (!samples.complete() && System.nanoTime() - limit < 0) {
-                TimeUnit.NANOSECONDS.sleep(LOOK.toNanos());
+                TimeUnit.NANOSECONDS.sleep(POLL_INTERVAL.toNanos());
             }
             while (true) {
                 var hostnames = hostnames(client);
@@ -98,7 +98,8 @@ public final class TopCommand implements Callable<Integer> {
                 context.print(text);
                 context.terminal().flush();
                 samples.silent()
-                        .forEach((node, why) -> context.tell(hostnames.getOrDefault(node, node.value()) + ": " + why));
+                        .forEach((node, why) ->
+                                context.printNotice(hostnames.getOrDefault(node, node.value()) + ": " + why));
                 if (!live) {
                     return ExitCode.SUCCESS.number();
                 }

@@ -34,7 +34,7 @@ public final class UsageSamples implements AutoCloseable {
     private static final class Node {
         private Optional<RemoteCommand> remote = Optional.empty();
         private Optional<ContainerClient.Usage> before = Optional.empty();
-        private Optional<String> trouble = Optional.empty();
+        private Optional<String> problem = Optional.empty();
         private boolean compared;
         private boolean closed;
     }
@@ -77,7 +77,7 @@ public final class UsageSamples implements AutoCloseable {
     boolean complete() {
         return nodes.values().stream().allMatch(node -> {
             synchronized (node) {
-                return node.compared || node.trouble.isPresent();
+                return node.compared || node.problem.isPresent();
             }
         });
     }
@@ -87,7 +87,7 @@ public final class UsageSamples implements AutoCloseable {
         var silent = new TreeMap<NodeId, String>();
         nodes.forEach((id, node) -> {
             synchronized (node) {
-                node.trouble.ifPresent(why -> silent.put(id, why));
+                node.problem.ifPresent(why -> silent.put(id, why));
             }
         });
         return silent;
@@ -102,11 +102,11 @@ public final class UsageSamples implements AutoCloseable {
                 node.remote = Optional.of(remote);
             }
             while (remote.next() instanceof Output.Text text) {
-                var said = ContainerClient.usage(text);
+                var reported = ContainerClient.usage(text);
                 synchronized (node) {
-                    node.before.ifPresent(before -> compare(before, said));
+                    node.before.ifPresent(before -> compare(before, reported));
                     node.compared |= node.before.isPresent();
-                    node.before = Optional.of(said);
+                    node.before = Optional.of(reported);
                 }
             }
             fail(node, "the node stopped reporting its usage");
@@ -120,7 +120,7 @@ public final class UsageSamples implements AutoCloseable {
     /** Drops the node's last values, which would otherwise be shown as current. */
     private void fail(Node node, String why) {
         synchronized (node) {
-            node.trouble = Optional.of(why);
+            node.problem = Optional.of(why);
             node.before.ifPresent(last -> last.tasks().keySet().forEach(tasks::remove));
         }
     }

@@ -25,7 +25,7 @@ final class Copies {
     }
 
     static void warn(CommandContext context, VolumeClient.Listed listed) {
-        listed.warnings().forEach(warning -> context.tell("warning: " + warning + "; it may have more volumes"));
+        listed.warnings().forEach(warning -> context.printNotice("warning: " + warning + "; it may have more volumes"));
     }
 
     /** The copies on the node with that host name, ID or ID prefix; all of them if {@code node} is empty. */

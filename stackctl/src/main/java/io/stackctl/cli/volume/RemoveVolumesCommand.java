@@ -54,9 +54,9 @@ public final class RemoveVolumesCommand implements Callable<Integer> {
         if (all && !node.isEmpty()) {
             throw CommandException.error("--all and --node cannot be used together");
         }
-        boolean ask = !yes && !force && context.terminal().inIsTerminal();
+        boolean confirm = !yes && !force && context.terminal().inIsTerminal();
         try (var client = context.connect()) {
-            var listed = client.volumes().list(names, ask);
+            var listed = client.volumes().list(names, confirm);
             if (node.isEmpty()) {
                 Copies.warn(context, listed);
             }
@@ -74,7 +74,7 @@ public final class RemoveVolumesCommand implements Callable<Integer> {
                     removal.add(name, copies);
                 }
             }
-            if (ask) {
+            if (confirm) {
                 removal.confirm();
             }
             removal.run(errors);

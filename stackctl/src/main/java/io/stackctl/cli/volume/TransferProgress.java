@@ -26,7 +26,7 @@ final class TransferProgress implements VolumeClient.Progress, AutoCloseable {
 
     @Override
     public void warning(String text) {
-        line.tell("warning: " + text);
+        line.printNotice("warning: " + text);
     }
 
     @Override

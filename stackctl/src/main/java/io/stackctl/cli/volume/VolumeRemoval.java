@@ -46,10 +46,10 @@ public final class VolumeRemoval {
                     .filter(service -> !leaving.contains(service))
                     .toList();
             if (!others.isEmpty()) {
-                context.tell(
+                context.printNotice(
                         "Keeping volume " + volume.name() + ", which is also used by " + String.join(", ", others));
             } else if (volume.copies().stream().anyMatch(copy -> !copy.driver().equals("local"))) {
-                context.tell("Keeping volume " + volume.name() + ", which belongs to a volume plugin");
+                context.printNotice("Keeping volume " + volume.name() + ", which belongs to a volume plugin");
             } else {
                 removal.add(volume.name(), volume.copies());
             }

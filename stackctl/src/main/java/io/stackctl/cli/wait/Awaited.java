@@ -22,7 +22,7 @@ public sealed interface Awaited permits AwaitedStack, AwaitedService {
     String name();
 
     /** The operation, such as {@code deploy of demo}. */
-    String doing();
+    String operation();
 
     /** The success message; {@code took} is the time since the wait began. */
     String converged(Duration took);
@@ -33,7 +33,7 @@ public sealed interface Awaited permits AwaitedStack, AwaitedService {
     String removed();
 
     /** The command that shows further progress. */
-    String follow();
+    String progressCommand();
 
     /** The command that rolls back the failed change; empty if there is nothing to roll back to. */
     Optional<String> rollback(ClusterClient client) throws InterruptedException;

@@ -36,7 +36,7 @@ public record AwaitedService(String id, String name, String verb) implements Awa
     }
 
     @Override
-    public String doing() {
+    public String operation() {
         return verb + " of service " + name;
     }
 
@@ -47,7 +47,7 @@ public record AwaitedService(String id, String name, String verb) implements Awa
 
     @Override
     public String superseded(long by) {
-        return doing() + " was superseded by a newer update";
+        return operation() + " was superseded by a newer update";
     }
 
     @Override
@@ -56,7 +56,7 @@ public record AwaitedService(String id, String name, String verb) implements Awa
     }
 
     @Override
-    public String follow() {
+    public String progressCommand() {
         return "stackctl service ps " + name;
     }
 

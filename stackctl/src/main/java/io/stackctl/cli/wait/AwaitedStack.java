@@ -42,7 +42,7 @@ public record AwaitedStack(String name, String verb) implements Awaited {
     }
 
     @Override
-    public String doing() {
+    public String operation() {
         return verb + " of " + name;
     }
 
@@ -53,7 +53,7 @@ public record AwaitedStack(String name, String verb) implements Awaited {
 
     @Override
     public String superseded(long by) {
-        return doing() + " was superseded by revision " + by;
+        return operation() + " was superseded by revision " + by;
     }
 
     @Override
@@ -63,7 +63,7 @@ public record AwaitedStack(String name, String verb) implements Awaited {
     }
 
     @Override
-    public String follow() {
+    public String progressCommand() {
         return "stackctl ps " + name;
     }
 

@@ -65,13 +65,13 @@ public final class DeployWait {
     public ExitCode run() throws ClusterException, InterruptedException {
         try (var _ = new Interruption(this::interrupted);
                 var feed = awaited.watch(client)) {
-            return follow(feed);
+            return await(feed);
         } finally {
             printer.end();
         }
     }
 
-    private ExitCode follow(StackFeed feed) throws ClusterException, InterruptedException {
+    private ExitCode await(StackFeed feed) throws ClusterException, InterruptedException {
         while (true) {
             if (countdown.expired() && !extended && projectRollsBack()) {
                 extended = true;
@@ -129,10 +129,10 @@ public final class DeployWait {
         if (quarantine.isPresent()) {
             return end(
                     ExitCode.FAILED,
-                    awaited.doing() + " failed: " + quarantine.get().explanation());
+                    awaited.operation() + " failed: " + quarantine.get().explanation());
         }
         return switch (Verdict.of(status, expected)) {
-            case Verdict.UnderWay _ -> Optional.empty();
+            case Verdict.InProgress _ -> Optional.empty();
             case Verdict.Converged _ -> Optional.of(converged());
             case Verdict.Canary(var how) -> Optional.of(canary(how));
             case Verdict.RolledBack(var why) ->
@@ -153,11 +153,11 @@ public final class DeployWait {
         next.add(Stream.concat(failures.blamed(why, tasks).stream(), failures.all().stream())
                 .flatMap(group -> investigation(group.first(), status).stream())
                 .findFirst()
-                .orElse("Show the tasks with: " + awaited.follow()));
+                .orElse("Show the tasks with: " + awaited.progressCommand()));
         if (code == ExitCode.FAILED) {
             awaited.rollback(client).ifPresent(command -> next.add("Roll back with: " + command));
         }
-        return end(code, awaited.doing() + outcome + failures.explain(why, tasks), next);
+        return end(code, awaited.operation() + outcome + failures.explain(why, tasks), next);
     }
 
     /** Empty if the task's service is gone. A task that never ran has an error but no log. */
@@ -177,15 +177,16 @@ public final class DeployWait {
     private void countRepeats(String ending) {
         printer.end();
         failures.repeated(ending)
-                .forEach(group -> say((group.service().isEmpty() ? "" : group.service() + ": ") + group.text()));
+                .forEach(
+                        group -> printRemark((group.service().isEmpty() ? "" : group.service() + ": ") + group.text()));
     }
 
     private ExitCode converged() {
         countRepeats("");
         if (expected.changed() || expected.steps().stream().anyMatch(PlanStep::onlyRestarts)) {
-            say(awaited.converged(countdown.elapsed()));
+            printRemark(awaited.converged(countdown.elapsed()));
         } else {
-            say(Expectation.unchanged(expected.unchecked()));
+            printRemark(Expectation.unchanged(expected.unchecked()));
         }
         printer.end();
         warnOfNodes();
@@ -196,22 +197,22 @@ public final class DeployWait {
     /** Warns about nodes whose clients may not reach the deployed version, or whose tasks may not work. */
     private void warnOfNodes() {
         last.ifPresent(status -> {
-            OutOfSyncNodes.warnings(status.nodes()).forEach(context::tell);
-            NodeConditions.warnings(status.nodes(), status.services()).forEach(context::tell);
+            OutOfSyncNodes.warnings(status.nodes()).forEach(context::printNotice);
+            NodeConditions.warnings(status.nodes(), status.services()).forEach(context::printNotice);
         });
     }
 
     private ExitCode canary(String how) {
         countRepeats("");
         warnOfNodes();
-        context.tell("canary of " + awaited.name() + " is serving: " + how + ". Continue with: stackctl promote "
+        context.printNotice("canary of " + awaited.name() + " is serving: " + how + ". Continue with: stackctl promote "
                 + awaited.name() + ", or roll back with: stackctl abort " + awaited.name());
         printer.over(Optional.empty());
         return ExitCode.SUCCESS;
     }
 
     /** Prints a progress remark, which {@code --progress quiet} suppresses. */
-    private void say(String text) {
+    private void printRemark(String text) {
         printer.remark(text, context.clock().instant());
     }
 
@@ -222,8 +223,8 @@ public final class DeployWait {
     private Optional<ExitCode> end(ExitCode code, String why, List<String> next) {
         countRepeats(why);
         warnOfNodes();
-        context.tell(why);
-        next.forEach(context::tell);
+        context.printNotice(why);
+        next.forEach(context::printNotice);
         over(why);
         return Optional.of(code);
     }
@@ -235,7 +236,8 @@ public final class DeployWait {
         warnOfNodes();
         String why = "timeout after " + Durations.brief(limit.orElse(Duration.ZERO)) + ": " + awaited.name()
                 + " has not converged" + (missing.isEmpty() ? "" : ", still waiting for " + missing);
-        context.tell(why + "; the rollout continues in the cluster. Follow it with: " + awaited.follow());
+        context.printNotice(
+                why + "; the rollout continues in the cluster. Follow it with: " + awaited.progressCommand());
         over(why);
         return ExitCode.TIMEOUT;
     }
@@ -244,7 +246,7 @@ public final class DeployWait {
         context.terminal()
                 .err()
                 .println("\ninterrupted: the rollout of " + awaited.name()
-                        + " continues in the cluster. Follow it with: " + awaited.follow() + awaited.again());
+                        + " continues in the cluster. Follow it with: " + awaited.progressCommand() + awaited.again());
         over("interrupted: the rollout continues in the cluster");
     }
 

@@ -17,7 +17,8 @@ import java.util.regex.Pattern;
 /** Counts the task failures of a wait by service and cause, so that each cause is reported once. */
 final class TaskFailures {
     /** How the status message of a rollout names the task that stopped it. */
-    private static final Pattern CULPRIT = Pattern.compile(" due to failure or early termination of task ([\\w-]+)");
+    private static final Pattern FAILED_TASK =
+            Pattern.compile(" due to failure or early termination of task ([\\w-]+)");
 
     /** The IDs of tasks and containers, which make otherwise identical errors differ. */
     private static final Pattern ID = Pattern.compile("\\b([0-9a-f]{64}|[0-9a-z]{25})\\b");
@@ -86,21 +87,23 @@ final class TaskFailures {
 
     /** Replaces each task ID in a rollout's status message with that task's cause of failure, where it is known. */
     String explain(String why, List<Task> tasks) {
-        return CULPRIT.matcher(why)
+        return FAILED_TASK
+                .matcher(why)
                 .replaceAll(match -> Matcher.quoteReplacement(
                         group(match, tasks).map(group -> ": " + group.text()).orElse(match.group())));
     }
 
     /** Returns the failures that the status message blames. */
     List<Group> blamed(String why, List<Task> tasks) {
-        return CULPRIT.matcher(why)
+        return FAILED_TASK
+                .matcher(why)
                 .results()
                 .flatMap(match -> group(match, tasks).stream())
                 .toList();
     }
 
-    private Optional<Group> group(MatchResult culprit, List<Task> tasks) {
-        var id = culprit.group(1);
+    private Optional<Group> group(MatchResult failed, List<Task> tasks) {
+        var id = failed.group(1);
         return Optional.ofNullable(kinds.get(id))
                 .map(groups::get)
                 .or(() -> Optional.ofNullable(unhealthy.get(id)).map(task -> new Group("", task, 1)))

@@ -67,15 +67,15 @@ public final class WaitOptions {
     }
 
     private static ProgressPrinter inPipeline(
-            CommandContext context, ProgressPrinter look, String subject, SortedMap<String, SourceLocation> places) {
+            CommandContext context, ProgressPrinter printer, String subject, SortedMap<String, SourceLocation> places) {
         return context.workflow()
-                .map(commands -> ProgressPrinters.gitHub(look, commands, subject, places))
-                .orElse(look);
+                .map(commands -> ProgressPrinters.gitHub(printer, commands, subject, places))
+                .orElse(printer);
     }
 
     private static ProgressPrinter live(CommandContext context, String subject) {
         var width = new TerminalWidth();
-        return ProgressPrinters.live(context.terminal().err(), subject, context.colour(), width::columns);
+        return ProgressPrinters.live(context.terminal().err(), subject, context.color(), width::columns);
     }
 
     private static ProgressPrinter plain(CommandContext context, String subject) {

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ConnectionThreadTest {
     @Test
-    void aClosedClientLeavesNoThreadThatDelaysTheEndOfTheProcess(@TempDir Path folder) throws Exception {
-        var socket = folder.resolve("socket");
+    void aClosedClientLeavesNoThreadThatDelaysTheEndOfTheProcess(@TempDir Path directory) throws Exception {
+        var socket = directory.resolve("socket");
         try (var daemon = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
             daemon.bind(UnixDomainSocketAddress.of(socket));
             Thread.ofVirtual().start(() -> hangUpOnAll(daemon));

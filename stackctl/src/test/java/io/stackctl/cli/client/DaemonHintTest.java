@@ -17,12 +17,12 @@ class DaemonHintTest {
     }
 
     @Test
-    void aMachineWithoutASwarmCanMakeOneOrJoinOne() {
+    void aHostWithoutASwarmCanCreateOneOrJoinOne() {
         assertThat(hint().text()).contains("stackctl swarm init", "stackctl swarm join");
     }
 
     @Test
-    void aMemberAfterARebootIsToldThatItIsOneAndHowItsDaemonStarts() throws IOException {
+    void aMemberAfterARebootLearnsThatItIsOneAndHowItsDaemonStarts() throws IOException {
         Files.createDirectories(root.resolve("data"));
         Files.createFile(root.resolve("data/node.properties"));
         assertThat(hint().text())

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ManagerFailoverTest {
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     private static HostAddress.Tcp host(String name) {
         return new HostAddress.Tcp(name, 2377, Optional.empty(), Optional.empty());
@@ -40,7 +40,7 @@ class ManagerFailoverTest {
     }
 
     @Test
-    void oneThatSaysNothingIsNotWaitedFor() throws Exception {
+    void oneThatReportsNothingIsNotWaitedFor() throws Exception {
         assertThat(first("gone1", "off1", "gone2", "m4")).isEqualTo(host("m4"));
         assertThat(first("m1", "m2")).isEqualTo(host("m1"));
     }
@@ -52,7 +52,7 @@ class ManagerFailoverTest {
 
     @Test
     void theNamedOneIsTriedFirstThenThoseThatTheClusterNamed() throws Exception {
-        var file = folder.resolve("prod.managers");
+        var file = directory.resolve("prod.managers");
         var named = new HostAddress.Tcp("m1", 2377, Optional.empty(), Optional.of(file));
         assertThat(ManagerAddressCache.candidates(named)).containsExactly(named);
         Files.writeString(file, "m1:2377\n192.0.2.2:2377\n[2001:db8::3]:2378\nnonsense:x\n");

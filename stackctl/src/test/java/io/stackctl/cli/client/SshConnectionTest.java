@@ -28,7 +28,7 @@ class SshConnectionTest {
     }
 
     @Test
-    void bytesGoBothWaysAndEachConnectionHasAnSshOfItsOwn() throws Exception {
+    void bytesGoInBothDirectionsAndEachConnectionHasAnSshOfItsOwn() throws Exception {
         try (var connection = SshConnection.open(shell("echo hello; read line; echo \"$line back\""))) {
             assertThat(talk(connection, "first\n")).isEqualTo("hello\nfirst back\n");
             assertThat(talk(connection, "second\n")).isEqualTo("hello\nsecond back\n");
@@ -50,7 +50,7 @@ class SshConnectionTest {
     }
 
     @Test
-    void anSshThatEndsWithoutAWordIsToldWithItsExitCode() {
+    void anSshThatEndsSilentlyIsReportedWithItsExitCode() {
         assertThatThrownBy(() -> SshConnection.open(shell("exit 255")))
                 .isInstanceOf(ClusterException.class)
                 .hasMessageContaining("did not reach a daemon")
@@ -61,14 +61,14 @@ class SshConnectionTest {
 
     /** The remote shell that ssh starts fails in the same way. */
     @Test
-    void aMachineWhoseShellFindsNoToolIsToldAsSuch() {
+    void aHostWhoseShellFindsNoCliIsReportedAsSuch() {
         assertThatThrownBy(() -> SshConnection.open(shell("no-such-stackctl dial-stdio")))
                 .hasMessageContaining("stackctl was not found on the remote host")
                 .hasMessageContaining("/usr/local/bin/stackctl");
     }
 
     @Test
-    void aProgramThatIsNotThereIsTold() {
+    void aProgramThatIsNotThereIsReported() {
         assertThatThrownBy(() -> SshConnection.open(List.of("/no/such/ssh")))
                 .hasMessageContaining("cannot use ssh: ")
                 .hasMessageContaining("/no/such/ssh");

@@ -67,7 +67,7 @@ class WaitNoticeTest {
                 InProcessServerBuilder.forName(name).addService(manager).build().start();
         try (var client =
                 ClusterClient.over(InProcessChannelBuilder.forName(name).build())) {
-            assertThat(client.telling(_ -> {}).stacks()).isEmpty();
+            assertThat(client.withWaitNotices(_ -> {}).stacks()).isEmpty();
             assertThat(manager.diagnoses.get() > 0).isEqualTo(requests);
         } finally {
             server.shutdownNow();

@@ -27,27 +27,27 @@ class ChecksTest {
     private static final Instant NOW = Instant.ofEpochSecond(1_800_000_000);
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     private void write(String file, String text) throws IOException {
-        var path = folder.resolve(file);
+        var path = directory.resolve(file);
         Files.createDirectories(path.resolveSibling("."));
         Files.writeString(path, text);
     }
 
-    private static List<String> troubles(List<Finding> found) {
+    private static List<String> problems(List<Finding> found) {
         return found.stream()
                 .filter(finding -> finding.level() != Finding.Level.OK)
                 .map(finding -> finding.level() + " " + finding.check())
                 .toList();
     }
 
-    private List<Finding> machine() {
-        return new KernelChecks(folder.resolve("proc"), folder.resolve("sys")).run(42);
+    private List<Finding> host() {
+        return new KernelChecks(directory.resolve("proc"), directory.resolve("sys")).run(42);
     }
 
     @Test
-    void aMachineThatHasEverythingGivesNoTrouble() throws Exception {
+    void aHostThatHasEverythingHasNoProblem() throws Exception {
         write("proc/filesystems", "nodev\tproc\nnodev\toverlay\n");
         write("proc/sys/net/ipv4/ip_forward", "1\n");
         write("proc/42/environ", "A=b\0INVOCATION_ID=7\0");
@@ -55,12 +55,12 @@ class ChecksTest {
         write("sys/fs/cgroup/cgroup.controllers", "cpu");
         write("sys/module/bridge/x", "");
         write("sys/module/nf_tables/x", "");
-        assertThat(troubles(machine())).isEmpty();
+        assertThat(problems(host())).isEmpty();
     }
 
     @Test
-    void whatAMachineLacksIsToldWithARemedy() {
-        assertThat(troubles(machine()))
+    void whatAHostLacksIsReportedWithARemedy() {
+        assertThat(problems(host()))
                 .containsExactly(
                         "FAIL cgroups",
                         "WARN overlay",
@@ -68,7 +68,7 @@ class ChecksTest {
                         "WARN packet filter",
                         "WARN forwarding",
                         "WARN supervisor");
-        assertThat(machine())
+        assertThat(host())
                 .filteredOn(finding -> finding.level() != Finding.Level.OK)
                 .allSatisfy(finding -> assertThat(finding.remedy()).isNotEmpty());
     }
@@ -82,7 +82,7 @@ class ChecksTest {
                 br-1\t0001000A\t00000000\t0001\t0\t0\t0\t00FFFFFF\t0\t0\t0
                 """);
         write("sys/class/net/br-1/bridge/x", "");
-        var routes = new RouteChecks(folder.resolve("proc"), folder.resolve("sys"));
+        var routes = new RouteChecks(directory.resolve("proc"), directory.resolve("sys"));
         assertThat(routes.run(List.of("10.0.0.0/8")))
                 .isEqualTo(
                         Finding.warn(
@@ -98,8 +98,8 @@ class ChecksTest {
         var good = seen("m2", 0, 100, List.of());
         assertThat(managers(seen("m1", 0, 100, List.of(to(good))), 100)).isEmpty();
         var late = seen("m2", 7, 90, List.of(closed("m1", "no response within 2 s")));
-        var asked = seen("m1", 0, 100, List.of(to(late), closed("m3", "Connection refused")));
-        assertThat(managers(asked, 100))
+        var requested = seen("m1", 0, 100, List.of(to(late), closed("m3", "Connection refused")));
+        assertThat(managers(requested, 100))
                 .containsExactly("FAIL way m1 to m3", "FAIL way m2 to m1", "WARN clock of m2", "WARN log of m2");
         assertThat(managers(seen("m1", 0, 100, List.of(to(good))), 0)).isEmpty();
     }
@@ -119,26 +119,26 @@ class ChecksTest {
     /** Checks the managers. The leader is m1, which was previously at revision {@code led}. */
     private static List<String> managers(Diagnosis now, long led) {
         var before = seen("m1", 0, led, List.of());
-        return troubles(
+        return problems(
                 new ManagerChecks(new Responses.Nodes(List.of(), "m1", "m1", List.of(), List.of()), before, now).run());
     }
 
     @Test
-    void aFolderThatOthersReadIsAFailure() throws Exception {
+    void aDirectoryThatOthersReadIsAFailure() throws Exception {
         write("raft/key", "secret");
-        var key = folder.resolve("raft/key");
+        var key = directory.resolve("raft/key");
         Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-r--r--"));
-        assertThat(troubles(new DataDirectoryChecks(folder, NOW).run())).contains("FAIL permissions");
+        assertThat(problems(new DataDirectoryChecks(directory, NOW).run())).contains("FAIL permissions");
         Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-------"));
-        assertThat(troubles(new DataDirectoryChecks(folder, NOW).run())).doesNotContain("FAIL permissions");
-        assertThat(new DataDirectoryChecks(folder, NOW).run())
+        assertThat(problems(new DataDirectoryChecks(directory, NOW).run())).doesNotContain("FAIL permissions");
+        assertThat(new DataDirectoryChecks(directory, NOW).run())
                 .extracting(Finding::check)
                 .contains("disk space", "disk speed", "permissions");
     }
 
     @Test
     void aCertificateIsHeldAgainstTheClock() throws Exception {
-        var checks = new DataDirectoryChecks(folder, NOW);
+        var checks = new DataDirectoryChecks(directory, NOW);
         assertThat(checks.certificate(NOW.plus(Duration.ofDays(30)), true).level())
                 .isEqualTo(Finding.Level.OK);
         assertThat(checks.certificate(NOW.plus(Duration.ofDays(3)), true).level())
@@ -150,7 +150,7 @@ class ChecksTest {
                 .startsWith("keep the daemon running")
                 .contains("Do not leave the swarm");
         write("certificates/swarm-node.pem", "nothing");
-        assertThat(troubles(checks.run())).contains("FAIL certificate");
+        assertThat(problems(checks.run())).contains("FAIL certificate");
     }
 
     /**
@@ -210,13 +210,13 @@ class ChecksTest {
     }
 
     @Test
-    void threeManagersThatAreThereGiveNoTroubleButForOneThatIsNotReached() {
+    void threeManagersThatAreThereGiveNoProblemButForOneThatIsNotReached() {
         var found = cluster(
                 "id-m1",
                 manager("m1", Node.State.READY),
                 manager("m2", Node.State.READY),
                 manager("m3", Node.State.READY));
-        assertThat(troubles(found)).containsExactly("FAIL reach m3");
+        assertThat(problems(found)).containsExactly("FAIL reach m3");
         assertThat(found).extracting(Finding::check).doesNotContain("reach m1");
     }
 
@@ -225,7 +225,7 @@ class ChecksTest {
         var behind = node("w1", Node.Role.WORKER, Node.State.READY, 1, true)
                 .with(new Node.NodeStatus(Node.State.READY, Lag.BEHIND.message(), ""), NOW);
 
-        assertThat(troubles(cluster("id-m1", manager("m1", Node.State.READY), behind)))
+        assertThat(problems(cluster("id-m1", manager("m1", Node.State.READY), behind)))
                 .containsExactly("WARN managers", "FAIL node w1");
     }
 
@@ -259,13 +259,13 @@ class ChecksTest {
     }
 
     @Test
-    void aNodeThatIsDownIsToldWithSinceAndWhy() {
+    void aNodeThatIsDownIsReportedWithSinceAndWhy() {
         var found = cluster(
                 "id-m1",
                 manager("m1", Node.State.READY),
                 manager("m2", Node.State.READY),
                 manager("m4", Node.State.DOWN));
-        assertThat(troubles(found)).containsExactly("WARN managers", "FAIL node m4");
+        assertThat(problems(found)).containsExactly("WARN managers", "FAIL node m4");
         assertThat(found)
                 .filteredOn(finding -> finding.check().equals("node m4"))
                 .extracting(Finding::text)
@@ -273,12 +273,12 @@ class ChecksTest {
     }
 
     @Test
-    void oneManagerTwoManagersNoLeaderOldDaemonsAndMissingEnginesAreTold() {
-        assertThat(troubles(cluster("id-m1", manager("m1", Node.State.READY)))).containsExactly("WARN managers");
-        assertThat(troubles(cluster("id-m1", manager("m1", Node.State.READY), manager("m2", Node.State.READY))))
+    void oneManagerTwoManagersNoLeaderOldDaemonsAndMissingEnginesAreReported() {
+        assertThat(problems(cluster("id-m1", manager("m1", Node.State.READY)))).containsExactly("WARN managers");
+        assertThat(problems(cluster("id-m1", manager("m1", Node.State.READY), manager("m2", Node.State.READY))))
                 .containsExactly("WARN managers");
-        assertThat(troubles(cluster("", manager("m1", Node.State.READY)))).containsExactly("FAIL managers");
-        assertThat(troubles(cluster(
+        assertThat(problems(cluster("", manager("m1", Node.State.READY)))).containsExactly("FAIL managers");
+        assertThat(problems(cluster(
                         "id-m1",
                         node("m1", Node.Role.MANAGER, Node.State.READY, 2, true),
                         node("w1", Node.Role.WORKER, Node.State.READY, 1, false))))

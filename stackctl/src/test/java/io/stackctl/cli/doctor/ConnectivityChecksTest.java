@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** Checks that a connectivity problem of one of three nodes is reported once and names that node. */
 class ConnectivityChecksTest {
-    private static final List<String> MACHINES = List.of("m1", "m2", "m3");
+    private static final List<String> HOSTS = List.of("m1", "m2", "m3");
 
     private static Node node(String name) {
         return new Node(
@@ -33,61 +33,61 @@ class ConnectivityChecksTest {
     }
 
     private static List<Finding> found(UnaryOperator<NetworkPath> change) {
-        var ways = new ArrayList<NetworkPath>();
-        for (var from : MACHINES) {
-            for (var to : MACHINES) {
+        var paths = new ArrayList<NetworkPath>();
+        for (var from : HOSTS) {
+            for (var to : HOSTS) {
                 if (!from.equals(to)) {
-                    ways.add(change.apply(
+                    paths.add(change.apply(
                             new NetworkPath("id-" + from, "id-" + to, "", true, true, true, 1450, 1450, "", false)));
                 }
             }
         }
-        var members = MACHINES.stream()
+        var members = HOSTS.stream()
                 .map(name -> new NetworkPaths.Member("id-" + name, ""))
                 .toList();
         return new ConnectivityChecks(
-                        MACHINES.stream().map(ConnectivityChecksTest::node).toList(),
-                        new NetworkPaths(members, ways, 4789, 4788))
+                        HOSTS.stream().map(ConnectivityChecksTest::node).toList(),
+                        new NetworkPaths(members, paths, 4789, 4788))
                 .run();
     }
 
-    private static boolean touches(NetworkPath way, String name) {
-        return way.from().equals("id-" + name) || way.to().equals("id-" + name);
+    private static boolean touches(NetworkPath path, String name) {
+        return path.from().equals("id-" + name) || path.to().equals("id-" + name);
     }
 
-    private static NetworkPath lost(NetworkPath way, boolean arrives) {
-        return new NetworkPath(way.from(), way.to(), "", true, arrives, false, 1450, 0, "", false);
+    private static NetworkPath lost(NetworkPath path, boolean arrives) {
+        return new NetworkPath(path.from(), path.to(), "", true, arrives, false, 1450, 0, "", false);
     }
 
     @Test
-    void whereEverythingPassesThatIsSaid() {
-        assertThat(found(way -> way))
+    void whereEverythingPassesThatIsReported() {
+        assertThat(found(path -> path))
                 .containsExactly(Finding.ok(
                         "packets between containers", "packets, including large ones, pass on all 6 network paths"));
     }
 
     @Test
-    void aClosedPortIsToldOfTheMachineThatHasIt() {
-        assertThat(found(way -> touches(way, "m2") ? lost(way, way.from().equals("id-m2")) : way))
+    void aClosedPortIsReportedForTheHostThatHasIt() {
+        assertThat(found(path -> touches(path, "m2") ? lost(path, path.from().equals("id-m2")) : path))
                 .containsExactly(Finding.fail(
                         "packets between containers",
                         "packets from m1, m3 to UDP port 4789 of m2 do not arrive",
                         "open the port on m2 to 192.0.2.1, 192.0.2.3, in both the host's and the provider's firewall"));
-        assertThat(found(way -> touches(way, "m3") ? lost(way, way.to().equals("id-m3")) : way))
+        assertThat(found(path -> touches(path, "m3") ? lost(path, path.to().equals("id-m3")) : path))
                 .singleElement()
                 .extracting(Finding::text)
                 .isEqualTo("packets from m3 to UDP port 4789 of m1, m2 do not arrive");
-        assertThat(found(way -> touches(way, "m3") ? lost(way, false) : way))
+        assertThat(found(path -> touches(path, "m3") ? lost(path, false) : path))
                 .singleElement()
                 .extracting(Finding::text)
                 .isEqualTo("UDP port 4789 is closed between m3 and m1, m2");
     }
 
     @Test
-    void aPortOfEncryptedNetworksThatIsClosedOrTakenIsToldOnce() {
-        assertThat(found(way -> touches(way, "m2")
-                        ? new NetworkPath(way.from(), way.to(), "", true, true, true, 1450, 1450, "", true)
-                        : way))
+    void aPortOfEncryptedNetworksThatIsClosedOrTakenIsReportedOnce() {
+        assertThat(found(path -> touches(path, "m2")
+                        ? new NetworkPath(path.from(), path.to(), "", true, true, true, 1450, 1450, "", true)
+                        : path))
                 .singleElement()
                 .extracting(Finding::text)
                 .isEqualTo(
@@ -95,11 +95,11 @@ class ConnectivityChecksTest {
     }
 
     @Test
-    void aWayThatTakesLessThanTheInterfacesIsToldWithWhatItTakes() {
-        assertThat(found(way -> touches(way, "m2")
+    void aPathThatTakesLessThanTheInterfacesIsReportedWithWhatItTakes() {
+        assertThat(found(path -> touches(path, "m2")
                         ? new NetworkPath(
-                                way.from(),
-                                way.to(),
+                                path.from(),
+                                path.to(),
                                 "",
                                 true,
                                 true,
@@ -108,7 +108,7 @@ class ConnectivityChecksTest {
                                 1350,
                                 "the data transfer timed out",
                                 false)
-                        : way))
+                        : path))
                 .singleElement()
                 .satisfies(finding -> {
                     assertThat(finding.text())
@@ -121,11 +121,11 @@ class ConnectivityChecksTest {
     }
 
     @Test
-    void tcpThatHangsWhereDatagramsPassIsToldOfTheCardThatWritesWrongChecksums() {
-        assertThat(found(way -> touches(way, "m1")
+    void tcpThatHangsWhereDatagramsPassIsReportedForTheCardThatWritesWrongChecksums() {
+        assertThat(found(path -> touches(path, "m1")
                         ? new NetworkPath(
-                                way.from(),
-                                way.to(),
+                                path.from(),
+                                path.to(),
                                 "",
                                 true,
                                 true,
@@ -134,7 +134,7 @@ class ConnectivityChecksTest {
                                 1450,
                                 "the data transfer timed out",
                                 false)
-                        : way))
+                        : path))
                 .singleElement()
                 .satisfies(finding -> {
                     assertThat(finding.text()).startsWith("UDP works between m1 and m2, m3, but TCP does not");
@@ -143,11 +143,11 @@ class ConnectivityChecksTest {
     }
 
     @Test
-    void aDaemonThatIsNotReachedIsToldWithThoseThatTried() {
-        assertThat(found(way -> way.to().equals("id-m1")
+    void aDaemonThatIsNotReachedIsReportedWithThoseThatTried() {
+        assertThat(found(path -> path.to().equals("id-m1")
                         ? new NetworkPath(
-                                way.from(),
-                                way.to(),
+                                path.from(),
+                                path.to(),
                                 "192.0.2.1:2377 does not respond",
                                 true,
                                 true,
@@ -156,7 +156,7 @@ class ConnectivityChecksTest {
                                 9,
                                 "",
                                 false)
-                        : way))
+                        : path))
                 .containsExactly(Finding.fail(
                         "daemon of m1",
                         "192.0.2.1:2377 does not respond, as seen from m2, m3",

@@ -35,7 +35,7 @@ class HostChecksTest {
     }
 
     @Test
-    void theSettingOfAKernelWithoutTimeoutsIsNamedUntilItIsMade() {
+    void theSettingOfAKernelWithoutTimeoutsIsNamedUntilItIsSet() {
         assertThat(found(List.of(), Optional.of(Duration.ofMinutes(1))))
                 .extracting(Finding::remedy)
                 .containsExactly("run on that node: sysctl net.netfilter.nf_conntrack_tcp_timeout_close_wait=43200");

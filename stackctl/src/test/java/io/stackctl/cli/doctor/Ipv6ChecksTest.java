@@ -53,7 +53,7 @@ class Ipv6ChecksTest {
     }
 
     @Test
-    void eachMachineWithoutIsNamedWithTheReason() {
+    void eachHostWithoutIsNamedWithTheReason() {
         var nodes = List.of(
                 node("m1", Optional.of(PATH.withIpv6(Optional.empty()))),
                 node("m2", Optional.of(PATH.withIpv6(Optional.of("the kernel does not support IPv6")))),
@@ -71,7 +71,7 @@ class Ipv6ChecksTest {
     }
 
     @Test
-    void nobodyHearsOfItWithoutSuchANetwork() {
+    void itIsNotReportedWithoutSuchANetwork() {
         assertThat(Ipv6Checks.of(List.of(node("m3", Optional.of(PATH))), List.of(network("plain", ""))))
                 .isEmpty();
     }

@@ -55,7 +55,7 @@ class OverlapChecksTest {
     }
 
     @Test
-    void eachOverlapNamesTheNetworkTheAddressesAndTheMachine() {
+    void eachOverlapNamesTheNetworkTheAddressesAndTheHost() {
         var nodes = List.of(
                 node("m1", "10.0.3.7", "10.0.0.0/16"), node("m2", "10.0.9.8", "10.0.0.0/16"), node("m3", "", ""));
         var found = OverlapChecks.of(

@@ -17,23 +17,23 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class UnpackerTest {
     @Test
-    void unpacksAFolder(@TempDir Path folder) throws IOException {
-        unpack(folder, new TarArchiveEntry("data/"), new TarArchiveEntry("data/file"));
-        assertTrue(Files.isRegularFile(folder.resolve("target/file")));
+    void unpacksADirectory(@TempDir Path directory) throws IOException {
+        unpack(directory, new TarArchiveEntry("data/"), new TarArchiveEntry("data/file"));
+        assertTrue(Files.isRegularFile(directory.resolve("target/file")));
     }
 
     @Test
-    void writesNothingThroughALinkThatComesFirst(@TempDir Path folder) throws IOException {
-        var elsewhere = Files.createDirectory(folder.resolve("elsewhere"));
-        refuses(folder, "through a symbolic link", link("data", elsewhere), new TarArchiveEntry("data/file"));
+    void writesNothingThroughALinkThatComesFirst(@TempDir Path directory) throws IOException {
+        var elsewhere = Files.createDirectory(directory.resolve("elsewhere"));
+        refuses(directory, "through a symbolic link", link("data", elsewhere), new TarArchiveEntry("data/file"));
         assertFalse(Files.exists(elsewhere.resolve("file")));
     }
 
     @Test
-    void writesNothingThroughALinkInAFolder(@TempDir Path folder) throws IOException {
-        var elsewhere = Files.createDirectory(folder.resolve("elsewhere"));
+    void writesNothingThroughALinkInADirectory(@TempDir Path directory) throws IOException {
+        var elsewhere = Files.createDirectory(directory.resolve("elsewhere"));
         refuses(
-                folder,
+                directory,
                 "through a symbolic link",
                 new TarArchiveEntry("data/"),
                 link("data/link", elsewhere),
@@ -42,21 +42,21 @@ final class UnpackerTest {
     }
 
     @Test
-    void writesNothingBesideTheTarget(@TempDir Path folder) throws IOException {
+    void writesNothingBesideTheTarget(@TempDir Path directory) throws IOException {
         refuses(
-                folder,
+                directory,
                 "outside the requested path",
                 new TarArchiveEntry("data/"),
                 new TarArchiveEntry("data/../file"));
-        assertFalse(Files.exists(folder.resolve("file")));
+        assertFalse(Files.exists(directory.resolve("file")));
     }
 
-    private static void refuses(Path folder, String reason, TarArchiveEntry... entries) {
-        var error = assertThrows(IOException.class, () -> unpack(folder, entries));
+    private static void refuses(Path directory, String reason, TarArchiveEntry... entries) {
+        var error = assertThrows(IOException.class, () -> unpack(directory, entries));
         assertTrue(String.valueOf(error.getMessage()).contains(reason), error::toString);
     }
 
-    private static void unpack(Path folder, TarArchiveEntry... entries) throws IOException {
+    private static void unpack(Path directory, TarArchiveEntry... entries) throws IOException {
         var bytes = new ByteArrayOutputStream();
         try (var archive = new TarArchiveOutputStream(bytes)) {
             for (var entry : entries) {
@@ -64,7 +64,7 @@ final class UnpackerTest {
                 archive.closeArchiveEntry();
             }
         }
-        Unpacker.unpack(new ByteArrayInputStream(bytes.toByteArray()), isFolder -> folder.resolve("target"));
+        Unpacker.unpack(new ByteArrayInputStream(bytes.toByteArray()), isDirectory -> directory.resolve("target"));
     }
 
     private static TarArchiveEntry link(String name, Path to) {

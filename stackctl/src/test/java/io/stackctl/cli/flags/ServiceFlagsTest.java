@@ -29,7 +29,7 @@ class ServiceFlagsTest {
     private static final Map<String, String> USER = Map.of("HOME", "/home/ann");
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     private static ServiceSpec create(String... given) throws FlagException {
         return edited(NewService.of("web", "app:1"), ServiceFlags.ofCreate(), given);
@@ -66,7 +66,7 @@ class ServiceFlagsTest {
 
     @Test
     void variablesComeFromTheUserFromFilesAndFromFlagsAndLeaveByName() throws Exception {
-        var file = Files.writeString(folder.resolve("vars"), "# none\nA=file\nHOME\nNOWHERE\nB=file\n");
+        var file = Files.writeString(directory.resolve("vars"), "# none\nA=file\nHOME\nNOWHERE\nB=file\n");
         var spec = create("--env-file", file.toString(), "-e", "A=flag", "-e", "HOME", "-e", "GONE");
         assertThat(spec.container().command().environment())
                 .containsExactly("A=flag", "B=file", "GONE", "HOME=/home/ann");
@@ -123,7 +123,7 @@ class ServiceFlagsTest {
     }
 
     @Test
-    void filesHaveThePeersDefaults() throws FlagException {
+    void filesHaveDockersDefaults() throws FlagException {
         var spec = create("--secret", "key", "--config", "source=site,target=/etc/site.conf,mode=0440,uid=33");
         assertThat(spec.container().secrets())
                 .containsExactly(new FileReference("key", Optional.empty(), "key", "0", "0", 0444));

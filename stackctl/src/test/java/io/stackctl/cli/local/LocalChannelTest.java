@@ -63,10 +63,10 @@ class LocalChannelTest {
     private static final int FLOOD_BYTES = 100_000;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final MultiThreadIoEventLoopGroup threads = new MultiThreadIoEventLoopGroup(1, EpollIoHandler.newFactory());
-    private final AtomicReference<Metadata> heard = new AtomicReference<>(new Metadata());
+    private final AtomicReference<Metadata> received = new AtomicReference<>(new Metadata());
     private final CountDownLatch waiting = new CountDownLatch(1);
     private final CountDownLatch cancelled = new CountDownLatch(1);
     private final CountDownLatch heldUp = new CountDownLatch(1);
@@ -88,7 +88,7 @@ class LocalChannelTest {
 
     @BeforeEach
     void start() throws IOException {
-        socket = folder.resolve("socket");
+        socket = directory.resolve("socket");
         server = NettyServerBuilder.forAddress(new DomainSocketAddress(socket.toFile()))
                 .channelType(EpollServerDomainSocketChannel.class)
                 .bossEventLoopGroup(threads)
@@ -98,7 +98,7 @@ class LocalChannelTest {
                     @Override
                     public <Q, R> ServerCall.Listener<Q> interceptCall(
                             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
-                        heard.set(headers);
+                        received.set(headers);
                         return next.startCall(call, headers);
                     }
                 })
@@ -109,7 +109,7 @@ class LocalChannelTest {
                         .addMethod(COUNT, ServerCalls.asyncServerStreamingCall(LocalChannelTest::count))
                         .addMethod(FLOOD, ServerCalls.asyncServerStreamingCall(this::flood))
                         .addMethod(WAIT_LONG, ServerCalls.asyncServerStreamingCall(this::leaveWaiting))
-                        .addMethod(TALK, ServerCalls.asyncBidiStreamingCall(answer -> answer))
+                        .addMethod(TALK, ServerCalls.asyncBidiStreamingCall(response -> response))
                         .build())
                 .build()
                 .start();
@@ -131,29 +131,29 @@ class LocalChannelTest {
                 .build();
     }
 
-    private static void echo(byte[] question, StreamObserver<byte[]> answer) {
-        answer.onNext(question);
-        answer.onCompleted();
+    private static void echo(byte[] query, StreamObserver<byte[]> response) {
+        response.onNext(query);
+        response.onCompleted();
     }
 
-    private void refuse(byte[] question, StreamObserver<byte[]> answer) {
+    private void refuse(byte[] query, StreamObserver<byte[]> response) {
         var trailers = new Metadata();
-        trailers.put(BYTES, question);
+        trailers.put(BYTES, query);
         trailers.put(WORD, "refused");
-        answer.onError(refusal.asRuntimeException(trailers));
+        response.onError(refusal.asRuntimeException(trailers));
     }
 
-    private void leaveWaiting(byte[] question, StreamObserver<byte[]> answer) {
+    private void leaveWaiting(byte[] query, StreamObserver<byte[]> response) {
         Context.current().addListener(_ -> cancelled.countDown(), Runnable::run);
         waiting.countDown();
     }
 
     /** Sends as many responses as the request specifies. */
-    private static void count(byte[] question, StreamObserver<byte[]> answer) {
-        for (int at = 0; at < question[0]; at++) {
-            answer.onNext(bytes(length(at)));
+    private static void count(byte[] query, StreamObserver<byte[]> response) {
+        for (int at = 0; at < query[0]; at++) {
+            response.onNext(bytes(length(at)));
         }
-        answer.onCompleted();
+        response.onCompleted();
     }
 
     /** Covers empty messages, several messages per frame, and messages that span frames. */
@@ -162,8 +162,8 @@ class LocalChannelTest {
     }
 
     /** Sends while the client reads, and signals when flow control blocks. */
-    private void flood(byte[] question, StreamObserver<byte[]> answer) {
-        var call = (ServerCallStreamObserver<byte[]>) answer;
+    private void flood(byte[] query, StreamObserver<byte[]> response) {
+        var call = (ServerCallStreamObserver<byte[]>) response;
         call.setOnCancelHandler(cancelled::countDown);
         call.setOnReadyHandler(() -> {
             while (call.isReady() && !call.isCancelled()) {
@@ -173,12 +173,12 @@ class LocalChannelTest {
         });
     }
 
-    private byte[] call(MethodDescriptor<byte[], byte[]> method, CallOptions options, byte[] question) {
-        return ClientCalls.blockingUnaryCall(channel, method, options, question);
+    private byte[] call(MethodDescriptor<byte[], byte[]> method, CallOptions options, byte[] query) {
+        return ClientCalls.blockingUnaryCall(channel, method, options, query);
     }
 
-    private byte[] call(MethodDescriptor<byte[], byte[]> method, byte[] question) {
-        return call(method, CallOptions.DEFAULT, question);
+    private byte[] call(MethodDescriptor<byte[], byte[]> method, byte[] query) {
+        return call(method, CallOptions.DEFAULT, query);
     }
 
     /**
@@ -206,7 +206,7 @@ class LocalChannelTest {
     }
 
     @Test
-    void questionsAndAnswersOfAnyLengthArriveWhole() {
+    void queriesAndResponsesOfAnyLengthArriveWhole() {
         for (int length : new int[] {0, 1, 16_379, 16_380, 65_530, 65_531, 3_000_000}) {
             assertThat(Arrays.equals(call(ECHO, bytes(length)), bytes(length)))
                     .as("%s bytes", length)
@@ -215,7 +215,7 @@ class LocalChannelTest {
     }
 
     @Test
-    void anAnswerThatIsTooLongIsRefused() {
+    void aResponseThatIsTooLongIsRefused() {
         channel = new LocalChannel(socket, 1_000, METADATA_BYTES, this::streams);
         assertThatThrownBy(() -> call(ECHO, bytes(1_001)))
                 .isInstanceOfSatisfying(
@@ -235,8 +235,8 @@ class LocalChannelTest {
                 ECHO,
                 CallOptions.DEFAULT,
                 new byte[0]);
-        assertThat(heard.get().get(WORD)).isEqualTo("a".repeat(300));
-        assertThat(heard.get().get(BYTES)).isEqualTo(bytes(200));
+        assertThat(received.get().get(WORD)).isEqualTo("a".repeat(300));
+        assertThat(received.get().get(BYTES)).isEqualTo(bytes(200));
     }
 
     @Test
@@ -256,7 +256,7 @@ class LocalChannelTest {
     }
 
     @Test
-    void moreBesideTheAnswerThanThereIsRoomForIsAnError() {
+    void moreBesideTheResponseThanThereIsRoomForIsAnError() {
         refusal = Status.ABORTED;
         channel = new LocalChannel(socket, ANSWER_BYTES, 4_000, this::streams);
         assertThatThrownBy(() -> call(REFUSE, bytes(5_000))).hasMessageContaining("exceeds 4000 bytes");
@@ -272,7 +272,7 @@ class LocalChannelTest {
     }
 
     @Test
-    void aCallerThatIsInterruptedWaitsNoLongerAndTheServerHearsOfIt() throws InterruptedException {
+    void aCallerThatIsInterruptedWaitsNoLongerAndTheServerLearnsOfIt() throws InterruptedException {
         var failure = new AtomicReference<Throwable>();
         var caller = waiting(failure);
         caller.interrupt();
@@ -282,7 +282,7 @@ class LocalChannelTest {
     }
 
     @Test
-    void aServerThatGoesAwayIsUnavailable() throws InterruptedException {
+    void aServerThatDisappearsIsUnavailable() throws InterruptedException {
         var failure = new AtomicReference<Throwable>();
         var caller = waiting(failure);
         server.shutdownNow();
@@ -297,7 +297,7 @@ class LocalChannelTest {
     }
 
     @Test
-    void anUnknownMethodIsSaidToBeOne() {
+    void anUnknownMethodIsReportedAsOne() {
         assertThatThrownBy(() -> call(method("None", MethodType.UNARY), new byte[0]))
                 .isInstanceOfSatisfying(
                         StatusRuntimeException.class,
@@ -305,7 +305,7 @@ class LocalChannelTest {
     }
 
     @Test
-    void answersOfManyMessagesComeInTheirOrder() {
+    void responsesOfManyMessagesComeInTheirOrder() {
         var counted = ClientCalls.blockingServerStreamingCall(channel, COUNT, CallOptions.DEFAULT, new byte[] {100});
         assertThat(counted)
                 .toIterable()
@@ -318,7 +318,7 @@ class LocalChannelTest {
 
     /** Simulates a user who reads a log through a pager. */
     @Test
-    void theServerIsHeldUpWhileNobodyWantsItsAnswers() throws Exception {
+    void theServerIsHeldUpWhileNothingWantsItsResponses() throws Exception {
         var call = ClientCalls.blockingV2ServerStreamingCall(channel, FLOOD, CallOptions.DEFAULT, new byte[0]);
         assertThat(call.read()).hasSize(FLOOD_BYTES);
         assertThat(heldUp.await(30, TimeUnit.SECONDS)).isTrue();
@@ -331,7 +331,7 @@ class LocalChannelTest {
     }
 
     @Test
-    void aClosedChannelEndsAnswersThatGoOn() throws Exception {
+    void aClosedChannelEndsResponsesThatContinue() throws Exception {
         var call = ClientCalls.blockingV2ServerStreamingCall(channel, WAIT_LONG, CallOptions.DEFAULT, new byte[0]);
         assertThat(waiting.await(30, TimeUnit.SECONDS)).isTrue();
         channel.shutdownNow();
@@ -341,7 +341,7 @@ class LocalChannelTest {
     }
 
     @Test
-    void questionsOfManyMessagesGoOverTheOtherChannel() throws Exception {
+    void queriesOfManyMessagesGoOverTheOtherChannel() throws Exception {
         var call = ClientCalls.blockingBidiStreamingCall(channel, TALK, CallOptions.DEFAULT);
         for (int length : new int[] {1, 2}) {
             assertThat(call.write(new byte[length])).isTrue();
@@ -352,7 +352,7 @@ class LocalChannelTest {
     }
 
     @Test
-    void whoAsksVeryOftenGetsAConnectionThatStays() {
+    void aClientThatQueriesVeryOftenGetsAConnectionThatStays() {
         var kept = new AtomicInteger();
         channel = new LocalChannel(socket, ANSWER_BYTES, METADATA_BYTES, () -> {
             kept.incrementAndGet();

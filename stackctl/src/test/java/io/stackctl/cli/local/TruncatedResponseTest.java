@@ -33,14 +33,14 @@ class TruncatedResponseTest {
                     + "00000000020809");
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private Path socket = Path.of("");
     private ServerSocketChannel daemon;
 
     @BeforeEach
     void listen() throws IOException {
-        socket = folder.resolve("socket");
+        socket = directory.resolve("socket");
         daemon = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
         daemon.bind(UnixDomainSocketAddress.of(socket));
     }
@@ -50,7 +50,7 @@ class TruncatedResponseTest {
         daemon.close();
     }
 
-    private BlockingClientCall<byte[], byte[]> answered(BytesMarshaller bytes) throws IOException {
+    private BlockingClientCall<byte[], byte[]> responded(BytesMarshaller bytes) throws IOException {
         var method = MethodDescriptor.newBuilder(bytes, bytes)
                 .setFullMethodName("test.Test/Answers")
                 .setType(MethodDescriptor.MethodType.SERVER_STREAMING)
@@ -69,7 +69,7 @@ class TruncatedResponseTest {
 
     @Test
     void whatCameBeforeIsStillHandedOn() throws Exception {
-        var call = answered(new BytesMarshaller());
+        var call = responded(new BytesMarshaller());
         assertThat(call.read()).containsExactly(7);
         assertThat(call.read()).containsExactly(8, 9);
         assertThatThrownBy(call::read)
@@ -79,8 +79,8 @@ class TruncatedResponseTest {
     }
 
     @Test
-    void aFaultInReadingAnAnswerEndsTheCall() throws IOException {
-        var call = answered(new BytesMarshaller() {
+    void aFaultInReadingAResponseEndsTheCall() throws IOException {
+        var call = responded(new BytesMarshaller() {
             @Override
             public byte[] parse(InputStream stream) {
                 throw new IllegalStateException("a fault");

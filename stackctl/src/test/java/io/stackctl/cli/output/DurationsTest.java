@@ -31,7 +31,7 @@ class DurationsTest {
         "P729D, 24 months",
         "P730D, 2 years",
     })
-    void tablesTellTimeAsDockerDoes(Duration duration, String expected) {
+    void tablesShowTimeAsDockerDoes(Duration duration, String expected) {
         assertThat(Durations.human(duration)).isEqualTo(expected);
     }
 
@@ -48,7 +48,7 @@ class DurationsTest {
         "PT2H3M4S, 2h3m",
         "PT2H, 2h"
     })
-    void progressTellsTimeBriefly(Duration duration, String expected) {
+    void progressShowsTimeBriefly(Duration duration, String expected) {
         assertThat(Durations.brief(duration)).isEqualTo(expected);
     }
 

@@ -78,7 +78,7 @@ class ListingTest {
     }
 
     @Test
-    void yamlIsOneDocumentInWhichTextsThatLookLikeNumbersStayTexts() {
+    void yamlIsOneDocumentInWhichTextsThatResembleNumbersStayTexts() {
         assertThat(new Listing(STACKS, new Output.Yaml(), false).print(ROWS))
                 .isEqualTo("- Name: demo\n  Services: \"3\"\n- Name: shop\n  Services: \"12\"\n");
     }

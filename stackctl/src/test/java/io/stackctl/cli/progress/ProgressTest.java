@@ -119,7 +119,7 @@ class ProgressTest {
     }
 
     @Test
-    void aTaskThatRunsWithSomethingWrongSaysSo() {
+    void aTaskThatRunsWithSomethingWrongReportsIt() {
         var wrong = "nothing in the container is listening on port 80";
         var status = status(
                 101,
@@ -150,7 +150,7 @@ class ProgressTest {
     }
 
     @Test
-    void whatHappenedBetweenTwoStatesIsToldOnceInTheOrderOfServicesAndSlots() {
+    void whatHappenedBetweenTwoStatesIsReportedOnceInTheOrderOfServicesAndSlots() {
         assertThat(ProgressEvents.between(Optional.of(STARTING), LATER, EXPECTED))
                 .extracting(event -> event.service() + ": " + event.text())
                 .containsExactly(
@@ -161,7 +161,7 @@ class ProgressTest {
     }
 
     @Test
-    void failuresFromBeforeTheDeployAreNotTold() {
+    void failuresFromBeforeTheDeployAreNotReported() {
         var old = status(
                 101,
                 StackPhase.ROLLING,
@@ -178,7 +178,7 @@ class ProgressTest {
     }
 
     @Test
-    void aRollbackIsToldWithItsReason() {
+    void aRollbackIsReportedWithItsReason() {
         var back = new Progress.Rolling(
                 Progress.Direction.BACK, START, new Birth(new Revision(110), 0), 2, Optional.of("1 of 2 tasks failed"));
         var status =
@@ -237,7 +237,7 @@ class ProgressTest {
     }
 
     @Test
-    void quietProgressTellsOnlyFailures() {
+    void quietProgressReportsOnlyFailures() {
         var quiet = new QuietProgress(err, "demo");
         var events = ProgressEvents.between(Optional.of(STARTING), LATER, EXPECTED);
         quiet.show(StackView.of(LATER, EXPECTED), events, START, Optional.empty());

@@ -49,14 +49,14 @@ class VerdictTest {
 
     static final List<Case> CASES = Stream.of(
                     of("every slot serves", StackPhase.SETTLED, new Verdict.Converged(), WHOLE),
-                    of("a slot is not serving yet", StackPhase.SETTLED, new Verdict.UnderWay(), HALF),
+                    of("a slot is not serving yet", StackPhase.SETTLED, new Verdict.InProgress(), HALF),
                     of(
                             "all slots serve, but the update is still monitored",
                             StackPhase.ROLLING,
-                            new Verdict.UnderWay(),
+                            new Verdict.InProgress(),
                             WHOLE),
                     of("zero replicas are desired", StackPhase.SETTLED, new Verdict.Converged(), replicas(0)),
-                    of("a slot was never filled", StackPhase.SETTLED, new Verdict.UnderWay(), replicas(1)),
+                    of("a slot was never filled", StackPhase.SETTLED, new Verdict.InProgress(), replicas(1)),
                     of("a one-shot has completed", StackPhase.SETTLED, new Verdict.Converged(), oneShot(completed(1))),
                     of(
                             "a one-shot failed and is not retried",
@@ -90,7 +90,7 @@ class VerdictTest {
                     of(
                             "a job runs",
                             StackPhase.SETTLED,
-                            new Verdict.UnderWay(),
+                            new Verdict.InProgress(),
                             service("job")
                                     .mode(new Mode.ReplicatedJob(1, 1))
                                     .task(serving(1).desired(Desired.COMPLETE))
@@ -120,7 +120,7 @@ class VerdictTest {
                     new Case(
                             "the state is older than the deploy",
                             status(99, StackPhase.SETTLED, WHOLE),
-                            new Verdict.UnderWay()),
+                            new Verdict.InProgress()),
                     new Case("a newer deploy took over", newer(StackPhase.ROLLING, WHOLE), new Verdict.Superseded(44)),
                     new Case("a newer deploy is done", newer(StackPhase.SETTLED, WHOLE), new Verdict.Superseded(44)),
                     new Case(
@@ -128,11 +128,11 @@ class VerdictTest {
                             newer(
                                     StackPhase.ROLLING,
                                     service("web").progress(BACK).build()),
-                            new Verdict.UnderWay()),
+                            new Verdict.InProgress()),
                     new Case(
                             "the rollback has restored one service and is recreating others",
                             newer(StackPhase.ROLLING, Optional.of("revision 43 failed: service new: exit 1"), WHOLE),
-                            new Verdict.UnderWay()),
+                            new Verdict.InProgress()),
                     new Case(
                             "the rollback is paused too",
                             newer(

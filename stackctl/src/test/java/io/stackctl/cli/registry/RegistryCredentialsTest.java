@@ -28,9 +28,9 @@ class RegistryCredentialsTest {
     private static final String APP = "private.example:5000/app:1";
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
-    private final ByteArrayOutputStream told = new ByteArrayOutputStream();
+    private final ByteArrayOutputStream reported = new ByteArrayOutputStream();
     private final TreeMap<String, String> variables = new TreeMap<>();
 
     @Test
@@ -81,7 +81,7 @@ class RegistryCredentialsTest {
         assertThat(logins.get("private.example:5000")).contains("\"username\":\"pipeline\"");
         assertThat(logins.get("other.example")).contains("\"username\":\"file\"");
         assertThat(logins.get("docker.io")).contains("\"username\":\"hub\"");
-        assertThat(told.toString(StandardCharsets.UTF_8)).isEmpty();
+        assertThat(reported.toString(StandardCharsets.UTF_8)).isEmpty();
     }
 
     @Test
@@ -89,13 +89,13 @@ class RegistryCredentialsTest {
         config("{\"auths\": {\"private.example:5000\": {\"auth\": \"" + base64("file:pw") + "\"}}}");
         variables.put("DOCKER_AUTH_CONFIG", "{\"auths\": {\"private.example:5000\": {\"auth\": \"c2VjcmV0");
         assertThat(logins(APP).values()).singleElement().asString().contains("\"username\":\"file\"");
-        assertThat(told.toString(StandardCharsets.UTF_8))
+        assertThat(reported.toString(StandardCharsets.UTF_8))
                 .contains("DOCKER_AUTH_CONFIG")
                 .doesNotContain("c2VjcmV0");
     }
 
     @Test
-    void aHelperIsAskedOverItsStandardInput() throws Exception {
+    void aHelperIsQueriedOverItsStandardInput() throws Exception {
         config("{\"auths\": {\"private.example:5000\": {}}, \"credsStore\": \"test\"}");
         helper("test", """
                 [ "$1" = get ] && read -r server
@@ -115,16 +115,16 @@ class RegistryCredentialsTest {
     }
 
     @Test
-    void aHelperWithoutALoginIsNoMistake() throws Exception {
+    void aHelperWithoutALoginIsNoError() throws Exception {
         config("{\"credsStore\": \"test\"}");
         helper("test", "echo credentials not found in native keychain; exit 1");
         assertThat(logins(APP)).isEmpty();
-        assertThat(told.toString(StandardCharsets.UTF_8))
+        assertThat(reported.toString(StandardCharsets.UTF_8))
                 .contains("no credentials found for private.example:5000; run docker login first");
     }
 
     @Test
-    void aHelperThatFailsIsNamedWithItsOwnWords() throws Exception {
+    void aHelperThatFailsIsNamedWithItsOwnMessage() throws Exception {
         config("{\"credsStore\": \"test\"}");
         helper("test", "echo the key ring is locked; exit 1");
         assertThatThrownBy(() -> logins(APP))
@@ -154,13 +154,13 @@ class RegistryCredentialsTest {
     private Map<String, String> logins(String... images) throws Exception {
         var terminal = new Terminal(
                 new PrintStream(new ByteArrayOutputStream()),
-                new PrintStream(told, true, StandardCharsets.UTF_8),
+                new PrintStream(reported, true, StandardCharsets.UTF_8),
                 new ByteArrayInputStream(new byte[0]),
                 false,
                 false);
         var environment = new TreeMap<>(variables);
-        environment.put("DOCKER_CONFIG", folder.toString());
-        environment.put("PATH", folder + ":/usr/bin:/bin");
+        environment.put("DOCKER_CONFIG", directory.toString());
+        environment.put("PATH", directory + ":/usr/bin:/bin");
         var context = new CommandContext(
                 terminal,
                 environment,
@@ -177,11 +177,11 @@ class RegistryCredentialsTest {
     }
 
     private void config(String json) throws IOException {
-        Files.writeString(folder.resolve("config.json"), json);
+        Files.writeString(directory.resolve("config.json"), json);
     }
 
     private void helper(String name, String script) throws IOException {
-        var file = Files.writeString(folder.resolve("docker-credential-" + name), "#!/bin/sh\n" + script + "\n");
+        var file = Files.writeString(directory.resolve("docker-credential-" + name), "#!/bin/sh\n" + script + "\n");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
     }
 

@@ -40,7 +40,7 @@ class DetachKeysTest {
     }
 
     @Test
-    void aBeginningThatGoesOnOtherwiseIsPassedOnWhole() throws CommandException, IOException {
+    void aBeginningThatContinuesOtherwiseIsPassedOnWhole() throws CommandException, IOException {
         assertThat(passed("ctrl-p,ctrl-q", "\u0010\u0010x\u0011\u0010y")).isEqualTo("\u0010\u0010x\u0011\u0010y");
         assertThat(detached).hasValue(0);
     }

@@ -39,14 +39,14 @@ class DeployCommandTest {
             .build();
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     private final FakeCluster cluster = new FakeCluster();
     private Path file = Path.of("");
 
     @BeforeEach
     void writeFile() throws IOException {
-        file = folder.resolve("docker-compose.yml");
+        file = directory.resolve("docker-compose.yml");
         Files.writeString(file, "services:\n  web:\n    image: app:1\n    deploy: {replicas: 2}\n");
     }
 
@@ -101,7 +101,7 @@ class DeployCommandTest {
     }
 
     @Test
-    void warningsComeBeforeWhatIsMade() {
+    void warningsComeBeforeWhatIsCreated() {
         cluster.deployed = cluster.deployed.toBuilder()
                 .addWarnings("mind this")
                 .addSteps(io.stackctl.wire.proto.PlanStepMessage.newBuilder()
@@ -159,7 +159,7 @@ class DeployCommandTest {
     }
 
     @Test
-    void timeThatRunsOutEndsWithFiveAndSaysWhatIsMissing() {
+    void timeThatRunsOutExitsWithCode5AndReportsWhatIsMissing() {
         cluster.states.add(
                 status(101, StackPhase.ROLLING, service("web").task(serving(1)).build()));
         var run = deploy("--timeout", "300ms");
@@ -202,7 +202,7 @@ class DeployCommandTest {
     }
 
     @Test
-    void aRefusalIsToldAsItCameAndIsNotTriedAgain() {
+    void aRefusalIsReportedAsItCameAndIsNotTriedAgain() {
         cluster.deployFailures.add(Status.FAILED_PRECONDITION.withDescription("port 80 is in use"));
         var run = deploy();
         assertThat(run.err()).isEqualTo("port 80 is in use\n");
@@ -211,7 +211,7 @@ class DeployCommandTest {
     }
 
     @Test
-    void aFileWithMistakesNeverReachesTheManager() throws IOException {
+    void aFileWithErrorsNeverReachesTheManager() throws IOException {
         Files.writeString(file, "services:\n  web:\n    image: app:1\n    replica: 3\n");
         var run = deploy();
         assertThat(run.err()).contains("docker-compose.yml:4:5", "1 error");

@@ -18,22 +18,22 @@ class DaemonLogTest {
             """;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private String cause(String before, String after) throws IOException {
-        var file = Files.writeString(folder.resolve("stackd.log"), before + after);
+        var file = Files.writeString(directory.resolve("stackd.log"), before + after);
         return new DaemonLog(file, before.length()).cause();
     }
 
     @Test
-    void theDaemonsOwnWordIsTheCauseAndNotOneOfAnEarlierStart() throws IOException {
+    void theDaemonsOwnMessageIsTheCauseAndNotOneOfAnEarlierStart() throws IOException {
         assertThat(cause("stackd: old\n", TRACE + "stackd: cannot listen on /run/x: in use\n"))
                 .startsWith(": cannot listen on /run/x: in use (full log: ")
                 .doesNotContain("\n", "old");
     }
 
     @Test
-    void withoutAWordTheEndOfTheLogIsShownWithoutTraces() throws IOException {
+    void withoutAReasonTheEndOfTheLogIsShownWithoutTraces() throws IOException {
         assertThat(cause("", TRACE))
                 .contains("thread main failed", "IllegalStateException: no room")
                 .doesNotContain("Main.java", "Caused by", "3 more");

@@ -24,20 +24,20 @@ import java.util.Set;
 final class Dashboard implements AutoCloseable {
     static final Duration LIMIT = Duration.ofMinutes(1);
 
-    private final Path folder;
+    private final Path directory;
     private final ProcessCluster cluster;
     private final ReportedRole role = new ReportedRole();
     private final ClusterClient client;
     private final DashboardServer server;
 
-    Dashboard(Path folder) throws Exception {
-        this(folder, Set.of());
+    Dashboard(Path directory) throws Exception {
+        this(directory, Set.of());
     }
 
     /** {@code refused} names the gRPC methods for which the dashboard's connection has no permission. */
-    Dashboard(Path folder, Set<String> refused) throws Exception {
-        this.folder = folder;
-        cluster = new ProcessCluster(folder);
+    Dashboard(Path directory, Set<String> refused) throws Exception {
+        this.directory = directory;
+        cluster = new ProcessCluster(directory);
         cluster.upgradeAgent();
         cluster.engine().addImage("app:1");
         cluster.engine().addImage("app:2");
@@ -60,7 +60,7 @@ final class Dashboard implements AutoCloseable {
     }
 
     void deploy(String stack, String compose, String... options) throws IOException {
-        var file = Files.writeString(folder.resolve("docker-compose.yml"), compose);
+        var file = Files.writeString(directory.resolve("docker-compose.yml"), compose);
         var line = new ArrayList<>(List.of("deploy", "--resolve-image", "never", "-c", file.toString()));
         line.addAll(List.of(options));
         line.add(stack);

@@ -15,11 +15,11 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("browser")
 class DashboardPageTest {
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     @Test
     void aRolloutThatFailsIsSeenAndTakenBack() throws Exception {
-        try (var dashboard = new Dashboard(folder)) {
+        try (var dashboard = new Dashboard(directory)) {
             dashboard.deploy("app:2", 2);
             browse(dashboard, "service", request -> {
                 switch (request) {
@@ -45,8 +45,8 @@ class DashboardPageTest {
 
     @Test
     void everyViewWorksThroughAFailedReleaseAndACanary() throws Exception {
-        try (var dashboard = new Dashboard(folder)) {
-            var volumes = new FakeVolumes(() -> folder);
+        try (var dashboard = new Dashboard(directory)) {
+            var volumes = new FakeVolumes(() -> directory);
             volumes.create("shop_data", Map.of("com.docker.stack.namespace", "shop"));
             dashboard.cluster().engine().useVolumes(volumes);
             dashboard.cluster().restartAgent();

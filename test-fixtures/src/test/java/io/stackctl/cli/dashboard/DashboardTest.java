@@ -22,14 +22,14 @@ class DashboardTest {
     private static final int LIMIT = (int) Duration.ofMinutes(1).toMillis();
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     private Dashboard dashboard;
     private URI page;
 
     @BeforeEach
     void start() throws Exception {
-        dashboard = new Dashboard(folder);
+        dashboard = new Dashboard(directory);
         page = dashboard.address();
     }
 
@@ -56,7 +56,7 @@ class DashboardTest {
         return new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
     }
 
-    private String ask(String method, String path, String... headers) throws IOException {
+    private String query(String method, String path, String... headers) throws IOException {
         try (var socket = send(method, path, headers)) {
             return reader(socket).lines().collect(Collectors.joining("\n"));
         }
@@ -76,28 +76,28 @@ class DashboardTest {
     }
 
     @Test
-    void thePageIsThereForWhoeverHasItsAddress() throws Exception {
-        assertThat(ask("GET", own("")))
+    void thePageIsServedToAnyClientWithItsAddress() throws Exception {
+        assertThat(query("GET", own("")))
                 .startsWith("HTTP/1.1 200")
                 .contains("<title>stackctl</title>")
                 .containsIgnoringCase("frame-ancestors 'none'");
-        assertThat(ask("GET", own("page.js"))).contains("use strict");
-        assertThat(ask("GET", "/")).startsWith("HTTP/1.1 404").doesNotContain("<title>");
-        assertThat(ask("GET", "/" + "x".repeat(32) + "/")).startsWith("HTTP/1.1 404");
+        assertThat(query("GET", own("page.js"))).contains("use strict");
+        assertThat(query("GET", "/")).startsWith("HTTP/1.1 404").doesNotContain("<title>");
+        assertThat(query("GET", "/" + "x".repeat(32) + "/")).startsWith("HTTP/1.1 404");
     }
 
     @Test
     void anotherSiteLearnsAndChangesNothingEvenWithTheAddress() throws Exception {
         var scale = own("do?what=scale&name=demo_web&number=5");
         var marked = "X-Stackctl: page";
-        assertThat(ask("POST", scale, marked, "Origin: https://example.com")).startsWith("HTTP/1.1 404");
-        assertThat(ask("POST", scale, marked, "Sec-Fetch-Site: cross-site")).startsWith("HTTP/1.1 404");
-        assertThat(ask("POST", scale, marked, "Host: example.com:" + page.getPort()))
+        assertThat(query("POST", scale, marked, "Origin: https://example.com")).startsWith("HTTP/1.1 404");
+        assertThat(query("POST", scale, marked, "Sec-Fetch-Site: cross-site")).startsWith("HTTP/1.1 404");
+        assertThat(query("POST", scale, marked, "Host: example.com:" + page.getPort()))
                 .startsWith("HTTP/1.1 404");
-        assertThat(ask("POST", scale)).startsWith("HTTP/1.1 400");
-        assertThat(ask("GET", scale, marked)).startsWith("HTTP/1.1 400");
-        assertThat(ask("GET", own("history?stack=demo"), "Host: example.com")).startsWith("HTTP/1.1 404");
-        assertThat(ask("OPTIONS", scale, "Origin: https://example.com")).doesNotContainIgnoringCase("Access-Control");
+        assertThat(query("POST", scale)).startsWith("HTTP/1.1 400");
+        assertThat(query("GET", scale, marked)).startsWith("HTTP/1.1 400");
+        assertThat(query("GET", own("history?stack=demo"), "Host: example.com")).startsWith("HTTP/1.1 404");
+        assertThat(query("OPTIONS", scale, "Origin: https://example.com")).doesNotContainIgnoringCase("Access-Control");
         assertThat(dashboard.cluster().state().tasks().values()).hasSize(2);
     }
 
@@ -106,25 +106,25 @@ class DashboardTest {
         try (var socket = send("GET", own("cluster"));
                 var events = reader(socket)) {
             awaitEvent(events, data -> data.contains("\"replicas\":\"2/2\""));
-            assertThat(ask("POST", own("do?what=scale&name=demo_web&number=3"), "X-Stackctl: page"))
+            assertThat(query("POST", own("do?what=scale&name=demo_web&number=3"), "X-Stackctl: page"))
                     .contains("\"code\":0");
             awaitEvent(events, data -> data.contains("\"replicas\":\"3/3\"") && data.contains("\"demo_web.3\""));
         }
     }
 
     @Test
-    void whatACommandRefusesIsToldInItsWords() throws Exception {
-        assertThat(ask("POST", own("do?what=restart&name=none"), "X-Stackctl: page"))
+    void whatACommandRefusesIsReportedWithItsMessage() throws Exception {
+        assertThat(query("POST", own("do?what=restart&name=none"), "X-Stackctl: page"))
                 .contains("\"code\":1")
                 .contains("no such service: none");
-        assertThat(ask("POST", own("do?what=scale&name=--help&number=1"), "X-Stackctl: page"))
+        assertThat(query("POST", own("do?what=scale&name=--help&number=1"), "X-Stackctl: page"))
                 .startsWith("HTTP/1.1 400");
     }
 
     @Test
     void theHistoryHasWhatEachRevisionChanged() throws Exception {
         dashboard.deploy("app:2", 2);
-        assertThat(ask("GET", own("history?stack=demo")))
+        assertThat(query("GET", own("history?stack=demo")))
                 .contains("~ service web")
                 .contains("app:1 -> app:2")
                 .contains("oldest retained revision");

@@ -24,13 +24,13 @@ import tools.jackson.databind.json.JsonMapper;
 /** The data behind the dashboard's views. */
 class DashboardViewsTest {
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     private Dashboard dashboard;
 
     @BeforeEach
     void start() throws Exception {
-        dashboard = new Dashboard(folder);
+        dashboard = new Dashboard(directory);
     }
 
     @AfterEach
@@ -91,7 +91,7 @@ class DashboardViewsTest {
     }
 
     @Test
-    void anUpdateThatMissesItsDeadlineSaysWhatItWaitedFor() throws IOException {
+    void anUpdateThatMissesItsDeadlineReportsWhatItWaitedFor() throws IOException {
         dashboard.deploy("demo", """
                 services:
                   web:
@@ -105,7 +105,7 @@ class DashboardViewsTest {
     }
 
     @Test
-    void anUpdateThatWasRolledBackStillSaysWhatItChanged() throws IOException {
+    void anUpdateThatWasRolledBackStillReportsWhatItChanged() throws IOException {
         dashboard.good(
                 "service",
                 "update",
@@ -154,7 +154,7 @@ class DashboardViewsTest {
     }
 
     @Test
-    void servicesWithoutRunningTasksSayWhy() throws IOException {
+    void servicesWithoutRunningTasksReportWhy() throws IOException {
         dashboard.deploy("odd", """
                 services:
                   gpu: {image: "app:1", deploy: {placement: {constraints: [node.labels.gpu == yes]}}}
@@ -193,7 +193,7 @@ class DashboardViewsTest {
     }
 
     @Test
-    void aServiceThatKeepsExitingDoesNotLookHealthyInBetween() throws IOException {
+    void aServiceThatKeepsExitingDoesNotAppearHealthyInBetween() throws IOException {
         dashboard.deploy("loop", """
                 services:
                   web: {image: "app:1", deploy: {update_config: {monitor: 1ms}, restart_policy: {delay: 1ms}}}
@@ -230,7 +230,7 @@ class DashboardViewsTest {
     void theClusterIsShownEvenIfOtherCallsAreRefused() throws Exception {
         dashboard.close();
         dashboard = new Dashboard(
-                Files.createDirectory(folder.resolve("restricted")),
+                Files.createDirectory(directory.resolve("restricted")),
                 Set.of("ListStacks", "ListNodes", "AwaitRevision", "ListVolumes"));
         assertThat(awaitState("demo_web", "running").path("stack").asString()).isEqualTo("demo");
         assertThat(open("volumes").getResponseCode()).isEqualTo(502);

@@ -13,13 +13,13 @@ import org.junit.jupiter.api.io.TempDir;
 /** {@code node update --availability drain --wait}. */
 class DrainWaitTest {
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     private ProcessCluster cluster;
 
     @BeforeEach
     void start() throws Exception {
-        cluster = new ProcessCluster(folder);
+        cluster = new ProcessCluster(directory);
         cluster.engine().addImage("alpine:latest");
     }
 

@@ -221,13 +221,13 @@ class DockerCommandsTest {
     }
 
     private void assign(AssignmentBuilder... tasks) {
-        var builder = WorkerFixture.picture(++revision).network(NETWORK, "10.117.9.0/24");
+        var builder = WorkerFixture.nodeState(++revision).network(NETWORK, "10.117.9.0/24");
         for (var task : tasks) {
             builder = builder.with(task);
         }
         var desired = builder.build();
-        worker.follow(desired, Map.of(), true);
-        follower.follow(desired);
+        worker.apply(desired, Map.of(), true);
+        follower.apply(desired);
     }
 
     private String container(String task, Phase phase) {

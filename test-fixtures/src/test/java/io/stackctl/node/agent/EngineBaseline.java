@@ -38,14 +38,14 @@ public final class EngineBaseline implements AutoCloseable {
 
     private final Owner owner = new Owner(new ClusterId("plain-loop"), new NodeId("node-1"));
     private final TmpfsMount mount = new TmpfsMount();
-    private final Path folder;
+    private final Path directory;
     private final DockerRuntime runtime;
     private final SecretFiles files;
 
-    public EngineBaseline(String engine, Path folder) throws IOException {
-        this.folder = folder;
+    public EngineBaseline(String engine, Path directory) throws IOException {
+        this.directory = directory;
         this.runtime = new DockerRuntime(URI.create(engine), owner);
-        this.files = SecretFiles.at(folder, mount);
+        this.files = SecretFiles.at(directory, mount);
     }
 
     /** Creates the network, creates and starts the containers, and returns the elapsed time. */
@@ -55,13 +55,13 @@ public final class EngineBaseline implements AutoCloseable {
 
     /** Like {@link #start(int, String)}, with this many containers at a time. */
     public Duration start(int replicas, String image, int concurrency) throws Exception {
-        var picture = picture(replicas, image);
+        var nodeState = nodeState(replicas, image);
         long begin = System.nanoTime();
-        runtime.ensureNetwork(picture.networks().values().iterator().next());
+        runtime.ensureNetwork(nodeState.networks().values().iterator().next());
         try (var executor = Executors.newFixedThreadPool(concurrency)) {
             var starts = new ArrayList<Future<?>>();
-            for (var task : picture.tasks().values()) {
-                starts.add(executor.submit(() -> start(task, picture)));
+            for (var task : nodeState.tasks().values()) {
+                starts.add(executor.submit(() -> start(task, nodeState)));
             }
             for (var start : starts) {
                 finish(start);
@@ -74,15 +74,15 @@ public final class EngineBaseline implements AutoCloseable {
     public Duration update(int replicas, String image, boolean stopFirst) throws Exception {
         var _ = start(replicas, image);
         var old = runtime.containers().iterator();
-        var picture = picture(2 * replicas, image);
-        var before = picture(replicas, image).tasks().keySet();
+        var nodeState = nodeState(2 * replicas, image);
+        var before = nodeState(replicas, image).tasks().keySet();
         long begin = System.nanoTime();
         try (var executor = Executors.newFixedThreadPool(2)) {
             var steps = new ArrayList<Future<?>>();
-            for (var task : picture.tasks().values()) {
+            for (var task : nodeState.tasks().values()) {
                 if (!before.contains(task.key())) {
                     var going = old.next().container();
-                    steps.add(executor.submit(() -> replace(going, create(task, picture), stopFirst)));
+                    steps.add(executor.submit(() -> replace(going, create(task, nodeState), stopFirst)));
                 }
             }
             for (var step : steps) {
@@ -103,21 +103,22 @@ public final class EngineBaseline implements AutoCloseable {
         return null;
     }
 
-    private static NodePicture picture(int replicas, String image) {
-        var picture = NodeStateBuilder.picture(new NodeId("node-1"), 1).network(NETWORK, "10.121.0.0/24");
+    private static NodePicture nodeState(int replicas, String image) {
+        var nodeState = NodeStateBuilder.nodeState(new NodeId("node-1"), 1).network(NETWORK, "10.121.0.0/24");
         for (int i = 1; i <= replicas; i++) {
-            picture.with(task("task" + i).image(image).slot(new Slot.Replica(i)).on(NETWORK, "10.121.0." + (i + 1)));
+            nodeState.with(
+                    task("task" + i).image(image).slot(new Slot.Replica(i)).on(NETWORK, "10.121.0." + (i + 1)));
         }
-        return picture.build();
+        return nodeState.build();
     }
 
-    private Void start(TaskAssignment task, NodePicture picture) throws RuntimeFailure {
-        runtime.start(create(task, picture));
+    private Void start(TaskAssignment task, NodePicture nodeState) throws RuntimeFailure {
+        runtime.start(create(task, nodeState));
         return null;
     }
 
-    private String create(TaskAssignment task, NodePicture picture) throws RuntimeFailure {
-        var networks = List.copyOf(picture.networks().values());
+    private String create(TaskAssignment task, NodePicture nodeState) throws RuntimeFailure {
+        var networks = List.copyOf(nodeState.networks().values());
         var resolvConf = ContainerDefinitions.resolvConf(task, networks, ResolverDefaults.NONE);
         var placed = files.place(task.key().task().value(), task.files(), resolvConf, _ -> Optional.empty());
         if (placed instanceof Placed.Ready(var binds)) {
@@ -151,7 +152,7 @@ public final class EngineBaseline implements AutoCloseable {
             throw new IOException(failure);
         } finally {
             runtime.close();
-            mount.unmount(folder);
+            mount.unmount(directory);
         }
     }
 }

@@ -67,7 +67,7 @@ class WorkerOnEngineTest {
     private static TestEngine engine;
 
     @TempDir
-    static Path folder;
+    static Path directory;
 
     private final TmpfsMount mount = new TmpfsMount();
     private Path secrets;
@@ -88,7 +88,7 @@ class WorkerOnEngineTest {
 
     @BeforeEach
     void open() throws IOException {
-        secrets = Files.createTempDirectory(folder, "secrets");
+        secrets = Files.createTempDirectory(directory, "secrets");
         files = SecretFiles.at(secrets, mount);
         startWorker();
     }
@@ -125,7 +125,7 @@ class WorkerOnEngineTest {
 
     @Test
     void tasksReachEachOtherOnTheirNetworkAndLeaveNothingBehind() {
-        follow(picture(1)
+        follow(nodeState(1)
                 .network("front", "10.117.1.0/24")
                 .with(task("t1").image(TestImages.ECHO).on("front", "10.117.1.10"))
                 .with(task("t2")
@@ -138,7 +138,7 @@ class WorkerOnEngineTest {
         var ended = await("client", "t2", Phase.COMPLETE);
         assertThat(ended.exitCode()).contains(0);
 
-        follow(picture(2));
+        follow(nodeState(2));
 
         Await.until("containers are gone", LIMIT, () -> containers() == 0);
         Await.until("networks are gone", LIMIT, () -> networks().isEmpty());
@@ -146,7 +146,7 @@ class WorkerOnEngineTest {
 
     @Test
     void aCheckOfTheImageDecidesWhenTheTaskRunsAndWhenItFails() {
-        follow(picture(1)
+        follow(nodeState(1)
                 .network("front", "10.117.1.0/24")
                 .with(task("t1")
                         .image(TestImages.HEALTH)
@@ -161,18 +161,18 @@ class WorkerOnEngineTest {
 
     @Test
     void aDaemonThatDiedFindsItsContainersAndRestartsNone() {
-        var picture = picture(1)
+        var nodeState = nodeState(1)
                 .network("front", "10.117.1.0/24")
                 .with(task("t1").image(TestImages.IDLE).on("front", "10.117.1.10"))
                 .build();
-        worker.follow(picture, Map.of(), true);
+        worker.apply(nodeState, Map.of(), true);
         var before = await("t1", Phase.RUNNING);
         var recorded = new TreeMap<>(reporter.statuses());
 
         stopWorker();
         startWorker();
-        worker.resume(picture, recorded);
-        worker.follow(picture, Map.of(), true);
+        worker.resume(nodeState, recorded);
+        worker.apply(nodeState, Map.of(), true);
 
         var after = await("t1", Phase.RUNNING);
         assertThat(after.container()).isEqualTo(before.container());
@@ -185,13 +185,13 @@ class WorkerOnEngineTest {
 
     @Test
     void anEngineThatRestartsWithLiveRestoreKeepsItsTasksRunning() {
-        follow(picture(1)
+        follow(nodeState(1)
                 .network("front", "10.117.1.0/24")
                 .with(task("t1").image(TestImages.IDLE).on("front", "10.117.1.10")));
         var before = await("t1", Phase.RUNNING);
 
         engine.kill();
-        follow(picture(2)
+        follow(nodeState(2)
                 .network("front", "10.117.1.0/24")
                 .with(task("t1").image(TestImages.IDLE).on("front", "10.117.1.10"))
                 .with(task("t2").image(TestImages.IDLE).on("front", "10.117.1.11")));
@@ -212,7 +212,7 @@ class WorkerOnEngineTest {
     void aSecretIsReadAtItsTargetAndIsNowhereElse() throws IOException {
         var canary = SecretCanary.random();
         follow(
-                picture(1)
+                nodeState(1)
                         .network("front", "10.117.1.0/24")
                         .with(task("t1")
                                 .image(TestImages.BOX)
@@ -238,13 +238,13 @@ class WorkerOnEngineTest {
     }
 
     @Test
-    void stopSignalAndGraceAreHonoured() {
+    void stopSignalAndGraceAreHonored() {
         var task = task("t1")
                 .image(TestImages.BOX)
                 .command(shell("trap 'exit 7' USR1; while :; do sleep 0.1; done"))
                 .stop("SIGUSR1", Duration.ofSeconds(20))
                 .on("front", "10.117.1.10");
-        follow(picture(1).network("front", "10.117.1.0/24").with(task));
+        follow(nodeState(1).network("front", "10.117.1.0/24").with(task));
         var container = await("t1", Phase.RUNNING).container().orElseThrow();
         // The shell starts its second process after it has installed the signal handler.
         Await.until(
@@ -252,15 +252,15 @@ class WorkerOnEngineTest {
                 LIMIT,
                 () -> engine.client().topContainerCmd(container).exec().getProcesses().length == 2);
 
-        follow(picture(2).network("front", "10.117.1.0/24").with(task.desired(Desired.SHUTDOWN)));
+        follow(nodeState(2).network("front", "10.117.1.0/24").with(task.desired(Desired.SHUTDOWN)));
 
         assertThat(await("t1", Phase.SHUTDOWN).exitCode()).contains(7);
     }
 
     @Test
-    void afterARebootWhatEndedIsToldAndSecretsAreMadeAnew() throws IOException {
-        var picture = picture(1).network("front", "10.117.1.0/24").with(withSecret("t1", "10.117.1.10"));
-        follow(picture, SECRET);
+    void afterARebootWhatEndedIsReportedAndSecretsAreRecreated() throws IOException {
+        var nodeState = nodeState(1).network("front", "10.117.1.0/24").with(withSecret("t1", "10.117.1.10"));
+        follow(nodeState, SECRET);
         await("t1", Phase.RUNNING);
         var recorded = new TreeMap<>(reporter.statuses());
 
@@ -270,23 +270,23 @@ class WorkerOnEngineTest {
         engine.boot();
         files = SecretFiles.at(secrets, mount);
         startWorker();
-        worker.resume(picture.build(), recorded);
+        worker.resume(nodeState.build(), recorded);
 
         assertThat(await("t1", Phase.FAILED).error().orElseThrow()).startsWith("task: non-zero exit");
-        follow(picture(2).network("front", "10.117.1.0/24").with(withSecret("t2", "10.117.1.11")), SECRET);
+        follow(nodeState(2).network("front", "10.117.1.0/24").with(withSecret("t2", "10.117.1.11")), SECRET);
         assertThat(run(await("t2", Phase.RUNNING), "cat /run/secrets/password")).contains("hunter2");
     }
 
     @Test
-    void aContainerOfAForgottenTaskGoesAfterACompletePicture() {
-        follow(picture(1)
+    void aContainerOfAForgottenTaskGoesAfterACompleteNodeState() {
+        follow(nodeState(1)
                 .network("front", "10.117.1.0/24")
                 .with(task("t1").image(TestImages.IDLE).on("front", "10.117.1.10")));
         await("t1", Phase.RUNNING);
         stopWorker();
         startWorker();
 
-        follow(picture(2));
+        follow(nodeState(2));
 
         Await.until("the container is gone", LIMIT, () -> containers() == 0);
         Await.until("the network is gone", LIMIT, () -> networks().isEmpty());
@@ -294,7 +294,7 @@ class WorkerOnEngineTest {
 
     @Test
     void theOutputOfAContainerThatEndedCanBeReadWithTimeAndStream() throws Exception {
-        follow(picture(1)
+        follow(nodeState(1)
                 .network("front", "10.117.1.0/24")
                 .with(task("t1").image(TestImages.EXIT).on("front", "10.117.1.10")));
         var ended = await("t1", Phase.FAILED);
@@ -331,8 +331,8 @@ class WorkerOnEngineTest {
     }
 
     @Test
-    void anImageThatIsNowhereEndsTheTaskWithTheEnginesWords() {
-        follow(picture(1)
+    void anImageThatIsNowhereEndsTheTaskWithTheEnginesMessage() {
+        follow(nodeState(1)
                 .network("front", "10.117.1.0/24")
                 .with(task("t1").image("nowhere/absent:1").on("front", "10.117.1.10")));
 
@@ -368,16 +368,16 @@ class WorkerOnEngineTest {
         return Exec.run(engine.client(), status.container().orElseThrow(), script);
     }
 
-    private static NodeStateBuilder picture(long revision) {
-        return NodeStateBuilder.picture(NODE, revision);
+    private static NodeStateBuilder nodeState(long revision) {
+        return NodeStateBuilder.nodeState(NODE, revision);
     }
 
-    private void follow(NodeStateBuilder picture) {
-        follow(picture, Map.of());
+    private void follow(NodeStateBuilder nodeState) {
+        follow(nodeState, Map.of());
     }
 
-    private void follow(NodeStateBuilder picture, Map<ContentKey, Bytes> contents) {
-        worker.follow(picture.build(), contents, true);
+    private void follow(NodeStateBuilder nodeState, Map<ContentKey, Bytes> contents) {
+        worker.apply(nodeState.build(), contents, true);
     }
 
     private Optional<Status> status(String service, String task) {

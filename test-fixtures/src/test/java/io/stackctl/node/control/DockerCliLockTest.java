@@ -45,7 +45,7 @@ final class DockerCliLockTest {
     }
 
     @Test
-    void aCallWaitsForWhoeverDeploysTheStack() throws Exception {
+    void aCallWaitsForTheClientThatDeploysTheStack() throws Exception {
         CompletableFuture<String> made;
         try (var _ = client.lock(List.of("demo"), "ann", "deploy", Duration.ZERO, _ -> {})) {
             var request = CreateNetworkRequest.newBuilder()

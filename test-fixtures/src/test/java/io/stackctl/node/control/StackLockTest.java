@@ -43,13 +43,13 @@ final class StackLockTest {
     }
 
     @Test
-    void theSecondHearsWhoIsInTheWayAndGetsTheLockWhenTheFirstHasDone() throws Exception {
-        var heard = new CopyOnWriteArrayList<LockHolder>();
+    void theSecondLearnsWhoIsBlockingAndGetsTheLockWhenTheFirstHasDone() throws Exception {
+        var received = new CopyOnWriteArrayList<LockHolder>();
         CompletableFuture<StackLock> second;
         try (var _ = lock(client(), "ann")) {
-            second = inBackground(client(), "bob", heard);
-            Await.until("the lock holder is reported", ControlPlaneFixture.LIMIT, () -> !heard.isEmpty());
-            assertThat(heard.getFirst().toString()).contains("stack demo is locked by ann (deploy) since ");
+            second = inBackground(client(), "bob", received);
+            Await.until("the lock holder is reported", ControlPlaneFixture.LIMIT, () -> !received.isEmpty());
+            assertThat(received.getFirst().toString()).contains("stack demo is locked by ann (deploy) since ");
             assertThat(second).isNotDone();
         }
         second.get(20, TimeUnit.SECONDS).close();
@@ -65,7 +65,7 @@ final class StackLockTest {
     }
 
     @Test
-    void whoeverDoesNotWantToWaitIsToldAtOnce() throws Exception {
+    void aClientThatDoesNotWantToWaitIsRefusedAtOnce() throws Exception {
         try (var _ = lock(client(), "ann")) {
             var impatient = client();
             var failure = catchThrowableOfType(
@@ -76,7 +76,7 @@ final class StackLockTest {
     }
 
     @Test
-    void aWritePassesWhileNobodyHasTheLockOrWithTheRightOfTheOneWhoHas() throws Exception {
+    void aWritePassesWhileTheLockIsFreeOrWithTheHoldersToken() throws Exception {
         assertThat(remove(UUID.randomUUID().toString()).getNotFoundList()).containsExactly("demo");
         var ann = client();
         try (var lock = lock(ann, "ann")) {
@@ -85,7 +85,7 @@ final class StackLockTest {
     }
 
     @Test
-    void aWriteOfSomebodyElseIsRefusedWhileTheLockIsHeld() throws Exception {
+    void aWriteOfAnotherOwnerIsRefusedWhileTheLockIsHeld() throws Exception {
         try (var _ = lock(client(), "ann")) {
             var before = world.state();
             var failure = catchThrowableOfType(
@@ -99,7 +99,7 @@ final class StackLockTest {
     }
 
     @Test
-    void aRetryOfWhatWasDoneGetsItsAnswerWhoeverHasTheLockByThen() throws Exception {
+    void aRetryOfWhatWasDoneGetsItsResponseWhicheverClientHasTheLockByThen() throws Exception {
         var id = UUID.randomUUID().toString();
         var first = remove(id);
         try (var _ = lock(client(), "ann")) {
@@ -149,11 +149,12 @@ final class StackLockTest {
         return client.lock(DEMO, who, "deploy", ControlPlaneFixture.LIMIT, _ -> {});
     }
 
-    private static CompletableFuture<StackLock> inBackground(ClusterClient client, String who, List<LockHolder> heard) {
+    private static CompletableFuture<StackLock> inBackground(
+            ClusterClient client, String who, List<LockHolder> received) {
         var result = new CompletableFuture<StackLock>();
         Thread.ofVirtual().start(() -> {
             try {
-                result.complete(client.lock(DEMO, who, "deploy", ControlPlaneFixture.LIMIT, heard::add));
+                result.complete(client.lock(DEMO, who, "deploy", ControlPlaneFixture.LIMIT, received::add));
             } catch (ClusterException | InterruptedException e) {
                 result.completeExceptionally(e);
             }

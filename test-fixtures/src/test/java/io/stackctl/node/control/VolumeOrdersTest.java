@@ -21,8 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Who may send volume orders, and which agents receive them. */
 final class VolumeOrdersTest {
     @Test
-    void anOldAgentIsReportedInsteadOfAsked(@TempDir Path folder) throws Exception {
-        try (var cluster = new ProcessCluster(folder)) {
+    void anOldAgentIsReportedInsteadOfQueried(@TempDir Path directory) throws Exception {
+        try (var cluster = new ProcessCluster(directory)) {
             cluster.stopAgent();
             var node = cluster.state().nodes().values().findFirst().orElseThrow();
             var channel = cluster.channel();
@@ -53,8 +53,8 @@ final class VolumeOrdersTest {
 
     /** Such an order would bypass the checks that keep tasks away from the volume. */
     @Test
-    void aClientCannotSendAnOrderAsACommand(@TempDir Path folder) throws Exception {
-        try (var cluster = new ProcessCluster(folder)) {
+    void aClientCannotSendAnOrderAsACommand(@TempDir Path directory) throws Exception {
+        try (var cluster = new ProcessCluster(directory)) {
             var channel = cluster.channel();
             try {
                 var call = CommandsGrpc.newBlockingV2Stub(channel).exec();

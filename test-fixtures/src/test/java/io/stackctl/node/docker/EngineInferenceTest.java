@@ -55,7 +55,7 @@ class EngineInferenceTest {
     }
 
     @Test
-    void theDefaultRouteLeadsByTheNetworkOfTheLeastRank() throws RuntimeFailure {
+    void theDefaultRouteUsesTheNetworkOfTheLeastRank() throws RuntimeFailure {
         var shared =
                 network("a1", "traefik-public", "10.117.11.0/24", Subnet.parse("10.117.11.240/28"), Optional.empty());
         var plain = network("b2", "b2", "10.117.12.0/24", Optional.empty(), Optional.empty());
@@ -85,7 +85,7 @@ class EngineInferenceTest {
     private static NetworkAssignment network(
             String id, String name, String subnet, Optional<Subnet> range, Optional<Ipv6Subnet> ipv6)
             throws RuntimeFailure {
-        var plain = NodeStateBuilder.picture(NODE, 1)
+        var plain = NodeStateBuilder.nodeState(NODE, 1)
                 .network(name, subnet)
                 .build()
                 .networks()

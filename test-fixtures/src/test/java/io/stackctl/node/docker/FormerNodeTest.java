@@ -23,7 +23,7 @@ class FormerNodeTest {
     private static final NodeId NOW = new NodeId("node-2");
 
     @Test
-    void whoeverUsesTheNetworkOfTheFormerNodeIsNamedWithTheRemedy() throws RuntimeFailure {
+    void aClientThatUsesTheNetworkOfTheFormerNodeIsNamedWithTheRemedy() throws RuntimeFailure {
         try (var engine = TestEngine.start(EngineOptions.plain());
                 var former = runtime(engine, FORMER);
                 var now = runtime(engine, NOW)) {
@@ -50,7 +50,8 @@ class FormerNodeTest {
     }
 
     private static NetworkAssignment front(String subnet) {
-        var picture = NodeStateBuilder.picture(NOW, 1).network("front", subnet).build();
-        return picture.networks().firstEntry().getValue();
+        var nodeState =
+                NodeStateBuilder.nodeState(NOW, 1).network("front", subnet).build();
+        return nodeState.networks().firstEntry().getValue();
     }
 }

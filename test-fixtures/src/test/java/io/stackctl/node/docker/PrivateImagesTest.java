@@ -26,7 +26,7 @@ class PrivateImagesTest {
     private static final Owner OWNER = new Owner(new ClusterId("c"), new NodeId("n"));
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     private static Optional<RegistryLogin> login(String registry, String password) {
         var json = "{\"username\":\"jane\",\"password\":\"%s\",\"serveraddress\":\"%s\"}".formatted(password, registry);
@@ -37,7 +37,7 @@ class PrivateImagesTest {
     @Test
     void aLoginOpensWhatIsRefusedWithoutOneOrWithAWrongOne() throws Exception {
         try (var engine = TestEngine.start();
-                var registry = TestRegistry.start(folder, "jane", "right");
+                var registry = TestRegistry.start(directory, "jane", "right");
                 var runtime = new DockerRuntime(URI.create(engine.host()), OWNER)) {
             var image = registry.push(engine.client(), TestImages.IDLE);
             var right = login(registry.host(), "right");

@@ -23,7 +23,7 @@ public final class ClockCheck implements ConditionCheck {
         this.uptime = uptime;
     }
 
-    public synchronized void heard(Instant leaderTime) {
+    public synchronized void recordLeaderTime(Instant leaderTime) {
         origins.addLast(leaderTime.minus(uptime.get()));
         if (origins.size() > ConditionLimits.CLOCK_SAMPLES) {
             origins.removeFirst();
@@ -43,12 +43,12 @@ public final class ClockCheck implements ConditionCheck {
         // A heartbeat that was delayed makes the leader's clock seem late, never early.
         var leaderTime = origins.stream().max(Instant::compareTo).orElseThrow().plus(uptime.get());
         var ahead = Duration.between(leaderTime, clock.instant());
-        if (ahead.abs().compareTo(TrustLimits.CLOCK_SKEW_TOLD) <= 0) {
+        if (ahead.abs().compareTo(TrustLimits.CLOCK_SKEW_WARNING) <= 0) {
             return Optional.empty();
         }
         var limit = ahead.abs().compareTo(TrustLimits.CLOCK_SKEW_REFUSED) > 0
                 ? TrustLimits.CLOCK_SKEW_REFUSED.toMinutes() + " minutes"
-                : TrustLimits.CLOCK_SKEW_TOLD.toSeconds() + " s";
+                : TrustLimits.CLOCK_SKEW_WARNING.toSeconds() + " s";
         return Optional.of("its clock is more than " + limit + (ahead.isPositive() ? " ahead of" : " behind")
                 + " the leader's; synchronize both hosts with a time service");
     }

@@ -17,12 +17,12 @@ public final class DiskCheck {
 
     private final Path dataDirectory;
     private final ContainerRuntime runtime;
-    private final ReentrantLock asking = new ReentrantLock();
+    private final ReentrantLock queryLock = new ReentrantLock();
 
     /** Kept while the engine does not respond, which a full disk can cause. */
     private volatile Optional<Path> engineDirectory = Optional.empty();
 
-    private long askAt = System.nanoTime();
+    private long nextQueryAt = System.nanoTime();
 
     public DiskCheck(Path dataDirectory, ContainerRuntime runtime) {
         this.dataDirectory = dataDirectory;
@@ -68,27 +68,27 @@ public final class DiskCheck {
 
     /** A daemon in a container may not see the engine's directory. */
     private List<Path> directories() throws InterruptedException {
-        askEngine();
+        queryEngine();
         return engineDirectory
                 .filter(directory -> directory.toFile().isDirectory())
                 .map(directory -> List.of(dataDirectory, directory))
                 .orElse(List.of(dataDirectory));
     }
 
-    private void askEngine() throws InterruptedException {
-        asking.lockInterruptibly();
+    private void queryEngine() throws InterruptedException {
+        queryLock.lockInterruptibly();
         try {
-            if (System.nanoTime() - askAt >= 0) {
+            if (System.nanoTime() - nextQueryAt >= 0) {
                 var pause = ConditionLimits.ENGINE_DIRECTORY_EVERY;
                 try {
                     engineDirectory = runtime.describe().rootDirectory();
                 } catch (RuntimeFailure _) {
                     pause = ConditionLimits.ENGINE_DIRECTORY_RETRY;
                 }
-                askAt = System.nanoTime() + pause.toNanos();
+                nextQueryAt = System.nanoTime() + pause.toNanos();
             }
         } finally {
-            asking.unlock();
+            queryLock.unlock();
         }
     }
 }

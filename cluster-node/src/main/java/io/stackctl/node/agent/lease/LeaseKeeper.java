@@ -38,9 +38,9 @@ public final class LeaseKeeper implements AutoCloseable {
     private final Consumer<TaskKey> idle;
     private final Set<TaskKey> ending = ConcurrentHashMap.newKeySet();
     /** Tasks that the engine failed to stop. The stop is retried often, but logged only once. */
-    private final Set<TaskKey> troubled = ConcurrentHashMap.newKeySet();
+    private final Set<TaskKey> failing = ConcurrentHashMap.newKeySet();
 
-    private final WakeSignal news = new WakeSignal();
+    private final WakeSignal wakeUp = new WakeSignal();
     private final Thread thread;
 
     /**
@@ -70,7 +70,7 @@ public final class LeaseKeeper implements AutoCloseable {
 
     /** Signals that the set of tasks with a lease may have changed. */
     public void changed() {
-        news.raise();
+        wakeUp.raise();
     }
 
     /**
@@ -93,7 +93,7 @@ public final class LeaseKeeper implements AutoCloseable {
     private void run() {
         try {
             while (true) {
-                news.await(pass());
+                wakeUp.await(pass());
             }
         } catch (InterruptedException _) {
             // The daemon is stopping. The next daemon reads the lease times from disk.
@@ -106,7 +106,7 @@ public final class LeaseKeeper implements AutoCloseable {
         for (var task : tasks.get()) {
             var left = leases.untilStop(task).orElse(IDLE);
             if (!left.isPositive()) {
-                left = AgentLimits.LEASE_LOOK;
+                left = AgentLimits.LEASE_POLL;
                 if (ending.add(task.key())) {
                     Thread.ofVirtual().name("lease-" + task.key().task()).start(() -> {
                         end(task);
@@ -132,9 +132,9 @@ public final class LeaseKeeper implements AutoCloseable {
                 runtime.stop(running.get(), leases.stopGrace(task));
                 stopped.accept(task.key());
             }
-            troubled.remove(task.key());
+            failing.remove(task.key());
         } catch (RuntimeFailure failure) {
-            if (troubled.add(task.key())) {
+            if (failing.add(task.key())) {
                 LOG.warn(
                         "cannot stop task {}, so it may run past its lease: {}",
                         task.key().task(),

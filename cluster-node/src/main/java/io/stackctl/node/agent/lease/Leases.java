@@ -146,11 +146,11 @@ public final class Leases {
             if (!Files.exists(file)) {
                 return Optional.empty();
             }
-            var words = Files.readString(file).strip().split(" ", 2);
-            if (words.length < 2 || !words[0].equals(boot)) {
+            var fields = Files.readString(file).strip().split(" ", 2);
+            if (fields.length < 2 || !fields[0].equals(boot)) {
                 return Optional.empty();
             }
-            var sent = Duration.ofMillis(Long.parseLong(words[1]));
+            var sent = Duration.ofMillis(Long.parseLong(fields[1]));
             // A containerized host has its own uptime but shares the boot ID of the outer host.
             return Optional.of(sent).filter(then -> then.compareTo(clock.uptime()) <= 0);
         } catch (IOException | NumberFormatException unreadable) {

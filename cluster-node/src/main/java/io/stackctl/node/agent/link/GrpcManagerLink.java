@@ -13,9 +13,9 @@ import io.stackctl.wire.proto.ExecInput;
 import io.stackctl.wire.proto.ExecOutput;
 import io.stackctl.wire.proto.LogChunk;
 import io.stackctl.wire.proto.ManagerMessage;
+import io.stackctl.wire.proto.MembershipUpdate;
 import io.stackctl.wire.proto.ProblemKind;
 import io.stackctl.wire.proto.PublishLogsReply;
-import io.stackctl.wire.proto.Standing;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -99,7 +99,7 @@ public final class GrpcManagerLink implements ManagerLink {
         private final InboundActivityTracer arrivals;
 
         /** The silence after which the manager counts as lost. */
-        private volatile Duration patience = Limits.MANAGER_SILENCE;
+        private volatile Duration timeout = Limits.MANAGER_SILENCE;
 
         private volatile boolean welcomed;
 
@@ -110,7 +110,7 @@ public final class GrpcManagerLink implements ManagerLink {
 
         @Override
         public void send(AgentMessage message) throws LinkBroken, InterruptedException {
-            var limit = message.hasHello() ? AgentLimits.MANAGER_DIAL : patience;
+            var limit = message.hasHello() ? AgentLimits.MANAGER_DIAL : timeout;
             try {
                 if (!call.write(message, limit.toMillis(), TimeUnit.MILLISECONDS)) {
                     channels.failed(Optional.empty());
@@ -130,7 +130,7 @@ public final class GrpcManagerLink implements ManagerLink {
 
         @Override
         public Optional<ManagerMessage> receive() throws LinkBroken, InterruptedException {
-            var wait = patience;
+            var wait = timeout;
             while (true) {
                 try {
                     var message = Optional.ofNullable(call.read(wait.toNanos(), TimeUnit.NANOSECONDS));
@@ -138,7 +138,7 @@ public final class GrpcManagerLink implements ManagerLink {
                     return message;
                 } catch (TimeoutException silence) {
                     // On a slow link, a partly received message counts as a sign of life while bytes keep arriving.
-                    wait = patience.minus(arrivals.silence());
+                    wait = timeout.minus(arrivals.silence());
                     if (!wait.isPositive()) {
                         channels.failed(Optional.empty());
                         throw new LinkBroken("timed out waiting for a message from the manager", silence);
@@ -153,10 +153,10 @@ public final class GrpcManagerLink implements ManagerLink {
             welcomed = true;
             long millis = Math.max(
                     message.getWelcome().getHeartbeatMillis(),
-                    message.getStanding().getHeartbeatMillis());
+                    message.getMembership().getHeartbeatMillis());
             if (millis > 0) {
                 var missed = Duration.ofMillis(millis).multipliedBy(Limits.HEARTBEATS_MISSED);
-                patience = Collections.max(List.of(missed, Limits.MANAGER_SILENCE));
+                timeout = Collections.max(List.of(missed, Limits.MANAGER_SILENCE));
             }
         }
 
@@ -173,8 +173,8 @@ public final class GrpcManagerLink implements ManagerLink {
         }
 
         @Override
-        public void told(Standing standing) {
-            channels.told(standing);
+        public void membershipReceived(MembershipUpdate membership) {
+            channels.membershipReceived(membership);
         }
 
         @Override

@@ -1,7 +1,7 @@
 package io.stackctl.node.agent.link;
 
 import io.grpc.Channel;
-import io.stackctl.wire.proto.Standing;
+import io.stackctl.wire.proto.MembershipUpdate;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -19,7 +19,7 @@ public interface ManagerChannels {
     }
 
     /** Receives the node's role and the managers' addresses from a manager. */
-    void told(Standing standing);
+    void membershipReceived(MembershipUpdate membership);
 
     /** Always uses the same manager, such as the manager in this process. */
     static ManagerChannels always(Supplier<? extends Channel> channel) {
@@ -35,7 +35,7 @@ public interface ManagerChannels {
             }
 
             @Override
-            public void told(Standing standing) {
+            public void membershipReceived(MembershipUpdate membership) {
                 // The node is its own manager and already has this information.
             }
         };

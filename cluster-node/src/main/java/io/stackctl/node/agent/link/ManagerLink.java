@@ -6,7 +6,7 @@ import io.stackctl.wire.proto.ExecInput;
 import io.stackctl.wire.proto.ExecOutput;
 import io.stackctl.wire.proto.LogChunk;
 import io.stackctl.wire.proto.ManagerMessage;
-import io.stackctl.wire.proto.Standing;
+import io.stackctl.wire.proto.MembershipUpdate;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -34,7 +34,7 @@ public interface ManagerLink {
         Optional<ManagerMessage> receive() throws LinkBroken, InterruptedException;
 
         /** Receives the node's role and the managers' addresses from the manager. */
-        default void told(Standing standing) {}
+        default void membershipReceived(MembershipUpdate membership) {}
 
         /** Reports that this manager's state is outdated, so that another manager is tried. */
         default void outdated() {}

@@ -4,8 +4,8 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.node.control.loop.ProbeResult;
 import io.stackctl.node.trust.PeerAddress;
 import io.stackctl.spec.Ipv4Address;
-import io.stackctl.wire.proto.EncryptedWayMessage;
-import io.stackctl.wire.proto.NodeWayMessage;
+import io.stackctl.wire.proto.EncryptedPathMessage;
+import io.stackctl.wire.proto.NodePathMessage;
 import io.stackctl.wire.proto.ProbeReport;
 import io.stackctl.wire.proto.ProbeRequest;
 import io.stackctl.wire.proto.ProbeTargetMessage;
@@ -31,7 +31,7 @@ public final class ConnectivityProber implements AutoCloseable {
     private final Function<Ipv4Address, Optional<Boolean>> encrypted;
     private Optional<Running> running = Optional.empty();
 
-    private record Running(String id, ProbeResponder door) {}
+    private record Running(String id, ProbeResponder responder) {}
 
     /** {@code port} is the UDP and TCP port that other nodes send to; 0 picks a free port. */
     public ConnectivityProber(NodeId self, int port) {
@@ -46,12 +46,12 @@ public final class ConnectivityProber implements AutoCloseable {
     }
 
     /** Runs one step, which may take several seconds. */
-    public ProbeReport answer(ProbeRequest request) {
+    public ProbeReport probe(ProbeRequest request) {
         var report = ProbeReport.newBuilder().setId(request.getId()).setNodeId(self.value());
         if (request.hasListen()) {
             listen(request, report);
-        } else if (request.hasWays()) {
-            look(request, report);
+        } else if (request.hasPaths()) {
+            probePaths(request, report);
         } else if (request.hasEnd()) {
             end(request, report);
         } else {
@@ -66,72 +66,74 @@ public final class ConnectivityProber implements AutoCloseable {
             var members = request.getListen().getMembersList().stream()
                     .map(ConnectivityProber::address)
                     .collect(Collectors.toSet());
-            var door = ProbeResponder.open(address(request.getOwn()), port, word(request), members);
-            running = Optional.of(new Running(request.getId(), door));
-            CompletableFuture.delayedExecutor(ProbeLimits.DOOR.toMillis(), TimeUnit.MILLISECONDS)
-                    .execute(door::close);
-            report.setUdpPort(door.udpPort()).setTcpPort(door.tcpPort());
+            var responder = ProbeResponder.open(address(request.getOwn()), port, probeToken(request), members);
+            running = Optional.of(new Running(request.getId(), responder));
+            CompletableFuture.delayedExecutor(ProbeLimits.RESPONDER_LIFETIME.toMillis(), TimeUnit.MILLISECONDS)
+                    .execute(responder::close);
+            report.setUdpPort(responder.udpPort()).setTcpPort(responder.tcpPort());
         } catch (IOException failure) {
             report.setProblem("it cannot listen on its overlay address: " + failure.getMessage());
         }
     }
 
-    private void look(ProbeRequest request, ProbeReport.Builder report) {
-        var targets = request.getWays().getTargetsList();
+    private void probePaths(ProbeRequest request, ProbeReport.Builder report) {
+        var targets = request.getPaths().getTargetsList();
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            var ways = targets.subList(0, Math.min(targets.size(), ProbeLimits.TARGETS)).stream()
-                    .map(target -> way(request, target, threads))
+            var paths = targets.subList(0, Math.min(targets.size(), ProbeLimits.TARGETS)).stream()
+                    .map(target -> probePath(request, target, threads))
                     .toList();
-            ways.forEach(way -> report.addWays(way.join()));
+            paths.forEach(path -> report.addPaths(path.join()));
         }
     }
 
     /** Runs the checks concurrently, so that the timeouts of a path with several faults do not add up. */
-    private CompletableFuture<NodeWayMessage> way(ProbeRequest request, ProbeTargetMessage target, Executor threads) {
+    private CompletableFuture<NodePathMessage> probePath(
+            ProbeRequest request, ProbeTargetMessage target, Executor threads) {
         var daemon = CompletableFuture.supplyAsync(
-                () -> target.getDaemon().isEmpty() ? "" : knock(target.getDaemon()), threads);
+                () -> target.getDaemon().isEmpty() ? "" : probeDaemon(target.getDaemon()), threads);
         var encrypted = CompletableFuture.supplyAsync(() -> encrypted(new Ipv4Address(target.getAddress())), threads);
         return CompletableFuture.supplyAsync(() -> tunnel(request, target), threads)
-                .thenCombine(daemon, NodeWayMessage.Builder::setDaemonProblem)
-                .thenCombine(encrypted, NodeWayMessage.Builder::setEncrypted)
-                .thenApply(NodeWayMessage.Builder::build);
+                .thenCombine(daemon, NodePathMessage.Builder::setDaemonProblem)
+                .thenCombine(encrypted, NodePathMessage.Builder::setEncrypted)
+                .thenApply(NodePathMessage.Builder::build);
     }
 
-    private NodeWayMessage.Builder tunnel(ProbeRequest request, ProbeTargetMessage target) {
-        var way = NodeWayMessage.newBuilder().setFrom(self.value()).setTo(target.getNodeId());
+    private NodePathMessage.Builder tunnel(ProbeRequest request, ProbeTargetMessage target) {
+        var path = NodePathMessage.newBuilder().setFrom(self.value()).setTo(target.getNodeId());
         var own = address(request.getOwn());
         int mtu = mtu(own);
         if (target.getUdpPort() > 0 && mtu > 0) {
-            var probe = new NetworkPathProbe(own, word(request), mtu);
+            var probe = new NetworkPathProbe(own, probeToken(request), mtu);
             int passes = probe.largest(new InetSocketAddress(address(target.getAddress()), target.getUdpPort()));
-            way.setTunnel(true).setMtu(mtu).setPasses(passes).setDatagrams(passes > 0);
+            path.setTunnel(true).setMtu(mtu).setPasses(passes).setDatagrams(passes > 0);
             if (passes > 0) {
-                way.setStreamProblem(
+                path.setStreamProblem(
                         probe.stream(new InetSocketAddress(address(target.getAddress()), target.getTcpPort())));
             }
         }
-        return way;
+        return path;
     }
 
     /** Retries, because two nodes that just began sharing a network may still be exchanging keys. */
-    private EncryptedWayMessage encrypted(Ipv4Address other) {
+    private EncryptedPathMessage encrypted(Ipv4Address other) {
         long end = System.nanoTime() + ProbeLimits.HANDSHAKE.toNanos();
-        var answers = encrypted.apply(other);
-        while (answers.equals(Optional.of(false)) && System.nanoTime() - end < 0) {
+        var responds = encrypted.apply(other);
+        while (responds.equals(Optional.of(false)) && System.nanoTime() - end < 0) {
             try {
                 TimeUnit.NANOSECONDS.sleep(ProbeLimits.DATAGRAM.toNanos());
             } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
                 break;
             }
-            answers = encrypted.apply(other);
+            responds = encrypted.apply(other);
         }
-        return answers.map(does ->
-                        does ? EncryptedWayMessage.ENCRYPTED_WAY_ANSWERS : EncryptedWayMessage.ENCRYPTED_WAY_SILENT)
-                .orElse(EncryptedWayMessage.ENCRYPTED_WAY_UNSPECIFIED);
+        return responds.map(does -> does
+                        ? EncryptedPathMessage.ENCRYPTED_PATH_RESPONDS
+                        : EncryptedPathMessage.ENCRYPTED_PATH_SILENT)
+                .orElse(EncryptedPathMessage.ENCRYPTED_PATH_UNSPECIFIED);
     }
 
-    private static String knock(String daemon) {
+    private static String probeDaemon(String daemon) {
         return PeerAddress.parse(daemon)
                 .map(address -> switch (ProbeResult.on(address)) {
                     case OPENED -> "";
@@ -143,16 +145,16 @@ public final class ConnectivityProber implements AutoCloseable {
 
     private synchronized void end(ProbeRequest request, ProbeReport.Builder report) {
         running.filter(probe -> probe.id.equals(request.getId())).ifPresent(probe -> {
-            probe.door
-                    .heard()
-                    .forEach(other ->
-                            report.addHeard(ByteBuffer.wrap(other.getAddress()).getInt()));
+            probe.responder
+                    .senders()
+                    .forEach(other -> report.addSenders(
+                            ByteBuffer.wrap(other.getAddress()).getInt()));
             close();
         });
     }
 
     /** Returns the token that starts all data that nodes exchange for this probe. */
-    private static byte[] word(ProbeRequest request) {
+    private static byte[] probeToken(ProbeRequest request) {
         return request.getId().getBytes(StandardCharsets.UTF_8);
     }
 
@@ -177,7 +179,7 @@ public final class ConnectivityProber implements AutoCloseable {
 
     @Override
     public synchronized void close() {
-        running.ifPresent(probe -> probe.door.close());
+        running.ifPresent(probe -> probe.responder.close());
         running = Optional.empty();
     }
 }

@@ -5,7 +5,7 @@ import io.stackctl.spec.PortSpec;
 import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.PortCodec;
 import io.stackctl.wire.proto.HostFirewallMessage;
-import io.stackctl.wire.proto.HostQuestion;
+import io.stackctl.wire.proto.HostQuery;
 import io.stackctl.wire.proto.HostReport;
 import io.stackctl.wire.proto.PortSpecMessage;
 import io.stackctl.wire.proto.TakenPortMessage;
@@ -28,19 +28,19 @@ public final class HostProber {
         this.firewall = firewall;
     }
 
-    public HostReport answer(HostQuestion question) {
-        var report = HostReport.newBuilder().setId(question.getId());
+    public HostReport probe(HostQuery query) {
+        var report = HostReport.newBuilder().setId(query.getId());
         for (int index = 0;
-                index < question.getPortsCount() && report.getTakenCount() < ProbeLimits.TAKEN_PORTS;
+                index < query.getPortsCount() && report.getTakenCount() < ProbeLimits.TAKEN_PORTS;
                 index++) {
-            var holder = holder(question.getPorts(index));
+            var holder = holder(query.getPorts(index));
             if (holder.isPresent()) {
                 report.addTaken(TakenPortMessage.newBuilder().setIndex(index).setHolder(holder.get()));
             }
         }
-        report.addAllMissingPaths(paths.among(question.getPathsList()));
-        if (question.getFirewall()) {
-            var faults = firewall.apply(Optional.of(question.getTunnelPort()).filter(port -> port > 0));
+        report.addAllMissingPaths(paths.among(query.getPathsList()));
+        if (query.getFirewall()) {
+            var faults = firewall.apply(Optional.of(query.getTunnelPort()).filter(port -> port > 0));
             var message = HostFirewallMessage.newBuilder()
                     .addAllDropping(faults.dropping())
                     .setAcceptRule(FirewallFaults.ACCEPT_RULE);

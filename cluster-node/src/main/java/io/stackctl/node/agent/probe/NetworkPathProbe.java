@@ -25,13 +25,13 @@ final class NetworkPathProbe {
     private static final int SMALL = 100;
 
     private final InetAddress own;
-    private final byte[] word;
+    private final byte[] token;
     private final int mtu;
 
     /** {@code mtu} is the MTU of the interface that has the node's own address. */
-    NetworkPathProbe(InetAddress own, byte[] word, int mtu) {
+    NetworkPathProbe(InetAddress own, byte[] token, int mtu) {
         this.own = own;
-        this.word = word;
+        this.token = token;
         this.mtu = Math.min(mtu, ProbeLimits.PACKET);
     }
 
@@ -93,17 +93,17 @@ final class NetworkPathProbe {
 
     private void send(DatagramSocket socket, int bytes) {
         try {
-            socket.send(new DatagramPacket(Arrays.copyOf(word, Math.max(word.length, bytes)), bytes));
+            socket.send(new DatagramPacket(Arrays.copyOf(token, Math.max(token.length, bytes)), bytes));
         } catch (IOException refused) {
             // The kernel already knows that this size fails, or reports an earlier error. Treat the packet as lost.
         }
     }
 
-    private static int receive(DatagramSocket socket, int hoped) throws IOException {
+    private static int receive(DatagramSocket socket, int expected) throws IOException {
         int largest = 0;
         long end = System.nanoTime() + ProbeLimits.DATAGRAM.toNanos();
         var packet = new DatagramPacket(new byte[ProbeLimits.PACKET], ProbeLimits.PACKET);
-        while (largest < hoped) {
+        while (largest < expected) {
             long left = TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime());
             if (left <= 0) {
                 break;
@@ -129,9 +129,9 @@ final class NetworkPathProbe {
                         "the data transfer timed out",
                         ProbeLimits.CONNECT.plus(ProbeLimits.STREAM).toMillis(),
                         TimeUnit.MILLISECONDS)
-                .thenApply(said -> {
+                .thenApply(message -> {
                     close(socket);
-                    return said;
+                    return message;
                 })
                 .join();
     }
@@ -145,10 +145,10 @@ final class NetworkPathProbe {
         }
         try {
             socket.setSoTimeout((int) ProbeLimits.STREAM.toMillis());
-            socket.getOutputStream().write(word);
+            socket.getOutputStream().write(token);
             socket.getOutputStream().write(new byte[ProbeLimits.STREAM_BYTES]);
-            int came = socket.getInputStream().readNBytes(ProbeLimits.STREAM_BYTES).length;
-            return came == ProbeLimits.STREAM_BYTES ? "" : "the connection closed after " + came + " bytes";
+            int arrived = socket.getInputStream().readNBytes(ProbeLimits.STREAM_BYTES).length;
+            return arrived == ProbeLimits.STREAM_BYTES ? "" : "the connection closed after " + arrived + " bytes";
         } catch (SocketTimeoutException silence) {
             return "the data transfer timed out";
         } catch (IOException broken) {

@@ -9,40 +9,40 @@ import java.util.SequencedMap;
 
 /** Holds the probe results that a session has yet to send. */
 public final class PendingProbeResults {
-    private final ConnectivityProber ways;
+    private final ConnectivityProber prober;
     private final HostProber host;
 
     /** Keyed by probe. Managers request one step at a time, so a newer result replaces an older one. */
-    private final SequencedMap<String, AgentMessage> unsaid = new LinkedHashMap<>();
+    private final SequencedMap<String, AgentMessage> unsent = new LinkedHashMap<>();
 
-    public PendingProbeResults(ConnectivityProber ways, HostProber host) {
-        this.ways = ways;
+    public PendingProbeResults(ConnectivityProber prober, HostProber host) {
+        this.prober = prober;
         this.host = host;
     }
 
     /** Starts the probe without blocking. {@code ready} is called when {@link #next} has the result. */
-    public void ask(ManagerMessage question, Runnable ready) {
+    public void start(ManagerMessage request, Runnable ready) {
         Thread.startVirtualThread(() -> {
-            var answer = AgentMessage.newBuilder();
-            if (question.hasProbe()) {
-                keep("ways " + question.getProbe().getId(), answer.setProbed(ways.answer(question.getProbe())));
+            var response = AgentMessage.newBuilder();
+            if (request.hasProbe()) {
+                keep("ways " + request.getProbe().getId(), response.setProbed(prober.probe(request.getProbe())));
             } else {
-                var asked = question.getHostQuestion();
-                keep("host " + asked.getId(), answer.setHostReport(host.answer(asked)));
+                var query = request.getHostQuery();
+                keep("host " + query.getId(), response.setHostReport(host.probe(query)));
             }
             ready.run();
         });
     }
 
-    private synchronized void keep(String probe, AgentMessage.Builder answer) {
-        unsaid.put(probe, answer.build());
-        if (unsaid.size() > ProbeLimits.ANSWERS) {
-            unsaid.pollFirstEntry();
+    private synchronized void keep(String probe, AgentMessage.Builder response) {
+        unsent.put(probe, response.build());
+        if (unsent.size() > ProbeLimits.PENDING_RESULTS) {
+            unsent.pollFirstEntry();
         }
     }
 
     /** Returns the oldest unsent result. */
     public synchronized Optional<AgentMessage> next() {
-        return Optional.ofNullable(unsaid.pollFirstEntry()).map(Map.Entry::getValue);
+        return Optional.ofNullable(unsent.pollFirstEntry()).map(Map.Entry::getValue);
     }
 }

@@ -8,7 +8,7 @@ public final class ProbeLimits {
     public static final int PORT = 7;
 
     /** How long a node responds to probes unless a manager ends the probe earlier. */
-    static final Duration DOOR = Duration.ofSeconds(30);
+    static final Duration RESPONDER_LIFETIME = Duration.ofSeconds(30);
 
     /** The TCP connect timeout. */
     public static final Duration CONNECT = Duration.ofSeconds(2);
@@ -47,7 +47,7 @@ public final class ProbeLimits {
     static final int TAKEN_PORTS = 8;
 
     /** The maximum number of results waiting to be sent. */
-    static final int ANSWERS = 256;
+    static final int PENDING_RESULTS = 256;
 
     /** How long the file system may take to tell whether paths exist. */
     static final Duration PATHS = Duration.ofMillis(1_500);

@@ -17,15 +17,15 @@ import java.util.concurrent.Semaphore;
  * starts with the probe's token, and never with more bytes than it received.
  */
 final class ProbeResponder implements AutoCloseable {
-    private final byte[] word;
+    private final byte[] token;
     private final Set<InetAddress> members;
     private final DatagramSocket datagrams;
     private final ServerSocket streams;
     private final Semaphore open = new Semaphore(ProbeLimits.STREAMS);
-    private final Set<InetAddress> heard = ConcurrentHashMap.newKeySet();
+    private final Set<InetAddress> senders = ConcurrentHashMap.newKeySet();
 
-    private ProbeResponder(byte[] word, Set<InetAddress> members, DatagramSocket datagrams, ServerSocket streams) {
-        this.word = word;
+    private ProbeResponder(byte[] token, Set<InetAddress> members, DatagramSocket datagrams, ServerSocket streams) {
+        this.token = token;
         this.members = Set.copyOf(members);
         this.datagrams = datagrams;
         this.streams = streams;
@@ -36,16 +36,16 @@ final class ProbeResponder implements AutoCloseable {
      *
      * @param own the address to listen on
      * @param port the UDP and TCP port; 0 picks a free port
-     * @param word the token that starts all data of this probe
+     * @param token the token that starts all data of this probe
      */
-    static ProbeResponder open(InetAddress own, int port, byte[] word, Set<InetAddress> members) throws IOException {
+    static ProbeResponder open(InetAddress own, int port, byte[] token, Set<InetAddress> members) throws IOException {
         var datagrams = new DatagramSocket(new InetSocketAddress(own, port));
         try {
             var streams = new ServerSocket(port, ProbeLimits.STREAMS, own);
-            var door = new ProbeResponder(word, members, datagrams, streams);
-            Thread.ofVirtual().name("probe-datagrams").start(door::answerDatagrams);
-            Thread.ofVirtual().name("probe-streams").start(door::answerStreams);
-            return door;
+            var responder = new ProbeResponder(token, members, datagrams, streams);
+            Thread.ofVirtual().name("probe-datagrams").start(responder::serveDatagrams);
+            Thread.ofVirtual().name("probe-streams").start(responder::serveStreams);
+            return responder;
         } catch (IOException failure) {
             datagrams.close();
             throw failure;
@@ -61,20 +61,20 @@ final class ProbeResponder implements AutoCloseable {
     }
 
     /** The addresses from which probe packets were received. */
-    Set<InetAddress> heard() {
-        return Set.copyOf(heard);
+    Set<InetAddress> senders() {
+        return Set.copyOf(senders);
     }
 
-    private void answerDatagrams() {
+    private void serveDatagrams() {
         var packet = new DatagramPacket(new byte[ProbeLimits.PACKET], ProbeLimits.PACKET);
         while (!datagrams.isClosed()) {
             try {
                 packet.setLength(ProbeLimits.PACKET);
                 datagrams.receive(packet);
-                boolean ours = packet.getLength() >= word.length
-                        && Arrays.equals(packet.getData(), 0, word.length, word, 0, word.length);
+                boolean ours = packet.getLength() >= token.length
+                        && Arrays.equals(packet.getData(), 0, token.length, token, 0, token.length);
                 if (ours && members.contains(packet.getAddress())) {
-                    heard.add(packet.getAddress());
+                    senders.add(packet.getAddress());
                     datagrams.send(packet);
                 }
             } catch (IOException _) {
@@ -83,12 +83,12 @@ final class ProbeResponder implements AutoCloseable {
         }
     }
 
-    private void answerStreams() {
+    private void serveStreams() {
         while (!streams.isClosed()) {
             try {
                 var socket = streams.accept();
                 if (members.contains(socket.getInetAddress()) && open.tryAcquire()) {
-                    Thread.startVirtualThread(() -> answer(socket));
+                    Thread.startVirtualThread(() -> respond(socket));
                 } else {
                     socket.close();
                 }
@@ -98,11 +98,11 @@ final class ProbeResponder implements AutoCloseable {
         }
     }
 
-    private void answer(Socket socket) {
+    private void respond(Socket socket) {
         try (socket) {
             socket.setSoTimeout((int) ProbeLimits.STREAM.toMillis());
-            var begin = socket.getInputStream().readNBytes(word.length);
-            if (Arrays.equals(begin, word)) {
+            var begin = socket.getInputStream().readNBytes(token.length);
+            if (Arrays.equals(begin, token)) {
                 var data = socket.getInputStream().readNBytes(ProbeLimits.STREAM_BYTES);
                 socket.getOutputStream().write(data);
             }

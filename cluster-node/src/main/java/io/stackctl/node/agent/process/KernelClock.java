@@ -19,8 +19,9 @@ public final class KernelClock implements BootClock {
     /** Rounded down to a hundredth of a second. */
     @Override
     public Duration uptime() {
-        var said = read(UPTIME);
-        long hundredths = Long.parseLong(said.substring(0, said.indexOf(' ')).replace(".", ""));
+        var message = read(UPTIME);
+        long hundredths =
+                Long.parseLong(message.substring(0, message.indexOf(' ')).replace(".", ""));
         return Duration.ofMillis(10 * hundredths);
     }
 

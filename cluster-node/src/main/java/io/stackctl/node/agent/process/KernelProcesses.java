@@ -27,7 +27,7 @@ public final class KernelProcesses implements Processes {
         try {
             // If the daemon runs in another PID namespace, this PID belongs to a different process.
             boolean its = container.pid() > 0
-                    && Files.readString(folder(container.pid()).resolve("cgroup"))
+                    && Files.readString(directory(container.pid()).resolve("cgroup"))
                             .contains(container.container());
             return its ? Optional.of(new Seen(container.pid(), stat(container.pid())[START])) : Optional.empty();
         } catch (IOException _) {
@@ -71,7 +71,7 @@ public final class KernelProcesses implements Processes {
     @Override
     public Optional<OpenPorts> openPorts(ContainerState container) {
         try {
-            return of(container).isPresent() ? Optional.of(OpenPorts.of(folder(container.pid()))) : Optional.empty();
+            return of(container).isPresent() ? Optional.of(OpenPorts.of(directory(container.pid()))) : Optional.empty();
         } catch (IOException ended) {
             return Optional.empty();
         }
@@ -80,7 +80,7 @@ public final class KernelProcesses implements Processes {
     @Override
     public void hangUp(String container, long pid) {
         try {
-            if (!container.isEmpty() && pid > 0 && isOf(folder(pid), container)) {
+            if (!container.isEmpty() && pid > 0 && isOf(directory(pid), container)) {
                 var _ = new ProcessBuilder("/bin/sh", "-c", "kill -s HUP \"$0\"", Long.toString(pid))
                         .redirectErrorStream(true)
                         .redirectOutput(ProcessBuilder.Redirect.DISCARD)
@@ -103,11 +103,11 @@ public final class KernelProcesses implements Processes {
     }
 
     private static String[] stat(long pid) throws IOException {
-        var line = Files.readString(folder(pid).resolve("stat"));
+        var line = Files.readString(directory(pid).resolve("stat"));
         return line.substring(line.lastIndexOf(')') + 2).split(" ", START + 2);
     }
 
-    private static Path folder(long pid) {
+    private static Path directory(long pid) {
         return PROCESSES.resolve(Long.toString(pid));
     }
 }

@@ -21,19 +21,19 @@ import java.util.TreeSet;
 
 /** Decides what backs the anonymous volumes of a container that is about to be created. */
 final class AnonymousMounts {
-    private final TaskRunnerContext tools;
+    private final TaskRunnerContext context;
     private final TaskAssignment task;
     private final SortedSet<String> paths;
 
-    AnonymousMounts(TaskRunnerContext tools, TaskAssignment assigned) throws RuntimeFailure {
+    AnonymousMounts(TaskRunnerContext context, TaskAssignment assigned) throws RuntimeFailure {
         var spec = assigned.spec();
         var ofImage = AnonymousVolumes.uncovered(
                 spec,
-                tools.runtime()
+                context.runtime()
                         .image(spec.container().image())
                         .map(LocalImage::volumes)
                         .orElse(List.of()));
-        this.tools = tools;
+        this.context = context;
         this.task = new TaskAssignment(
                 assigned.key(),
                 assigned.version(),
@@ -61,7 +61,7 @@ final class AnonymousMounts {
         if (generation == 0) {
             return continued(container);
         }
-        var engine = tools.runtime().volumes();
+        var engine = context.runtime().volumes();
         if (generation == AnonymousVolumes.FIRST && engine.isPresent()) {
             for (var mount : container.mounts()) {
                 if (mount instanceof MountSpec.Volume volume
@@ -145,9 +145,9 @@ final class AnonymousMounts {
         var slot = name.substring(0, name.lastIndexOf('.') + 1);
         var service = Optional.of(task.key().service().value());
         var found = new ArrayList<ContainerState>();
-        for (var other : tools.runtime().containers()) {
+        for (var other : context.runtime().containers()) {
             if (other.name().startsWith(slot) && !other.name().equals(name)) {
-                tools.runtime()
+                context.runtime()
                         .inspect(other.container())
                         .filter(state -> state.condition() != ContainerState.Condition.CREATED
                                 && state.label(Labels.SERVICE).equals(service))

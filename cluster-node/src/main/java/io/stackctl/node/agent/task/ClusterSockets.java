@@ -54,13 +54,13 @@ public final class ClusterSockets implements TaskSockets {
         var mounts = new ArrayList<>(container.mounts());
         for (int i = 0; i < mounts.size(); i++) {
             if (redirects(spec, spec.mounts().get(i))) {
-                var asked = mounts.get(i);
+                var requested = mounts.get(i);
                 mounts.set(
                         i,
                         new MountSpec.Bind(
                                 mount.path().toString(),
-                                asked.target(),
-                                asked.readOnly(),
+                                requested.target(),
+                                requested.readOnly(),
                                 Optional.of("rslave"),
                                 false));
             }

@@ -8,12 +8,12 @@ import java.util.Optional;
 
 /** Starts a task's container, at most once. Used by one runner thread. */
 final class ContainerStart {
-    private final TaskRunnerContext tools;
+    private final TaskRunnerContext context;
     private final EngineOutage outage;
     private boolean neverRan;
 
-    ContainerStart(TaskRunnerContext tools, EngineOutage outage) {
-        this.tools = tools;
+    ContainerStart(TaskRunnerContext context, EngineOutage outage) {
+        this.context = context;
         this.outage = outage;
     }
 
@@ -29,8 +29,8 @@ final class ContainerStart {
 
     /** What the task must wait for; empty if it may start now. */
     Optional<String> obstacle(TaskAssignment task) {
-        return tools.leases().allow(task)
-                ? tools.staleTasks().obstacle(task)
+        return context.leases().allow(task)
+                ? context.staleTasks().obstacle(task)
                 : Optional.of("waiting for a manager to confirm this node's lease");
     }
 
@@ -39,25 +39,25 @@ final class ContainerStart {
             throws RuntimeFailure, InterruptedException {
         var spec = task.spec().container();
         var fromHost = spec.mounts().stream()
-                .filter(mount -> !tools.sockets().redirects(spec, mount))
+                .filter(mount -> !context.sockets().redirects(spec, mount))
                 .toList();
-        var missing = MountRules.missing(fromHost, tools.onDisk());
+        var missing = MountRules.missing(fromHost, context.onDisk());
         if (missing.isPresent()) {
             throw new RuntimeFailure(Kind.REFUSED, missing.get());
         }
-        tools.sockets().beforeStart(spec);
+        context.sockets().beforeStart(spec);
         var turn = queue.await(task);
         if (turn.isEmpty()) {
             return;
         }
-        if (!tools.leases().allow(task)) {
+        if (!context.leases().allow(task)) {
             turn.get().close();
             return;
         }
         outage.starts();
         neverRan = false;
         try {
-            tools.runtime().start(container.container());
+            context.runtime().start(container.container());
         } catch (RuntimeFailure failure) {
             throw failure.unreachable() ? failure : failed(container, failure);
         } finally {
@@ -72,9 +72,9 @@ final class ContainerStart {
             return new RuntimeFailure(Kind.REFUSED, message);
         }
         neverRan = true;
-        tools.networks().doubt();
+        context.networks().invalidate();
         // The container refers to the removed network by ID, so it cannot use a recreated network.
-        tools.runtime().remove(container.container());
+        context.runtime().remove(container.container());
         return new RuntimeFailure(Kind.BROKEN, message);
     }
 }

@@ -2,7 +2,7 @@ package io.stackctl.node.agent.task;
 
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Task;
-import io.stackctl.node.agent.task.Inbox.Orders;
+import io.stackctl.node.agent.task.Inbox.Instructions;
 import io.stackctl.node.docker.ContainerState;
 import io.stackctl.node.docker.ContainerState.Condition;
 import io.stackctl.node.docker.RuntimeFailure;
@@ -17,28 +17,28 @@ import org.slf4j.LoggerFactory;
 final class ContainerStop {
     private static final Logger LOG = LoggerFactory.getLogger(ContainerStop.class);
 
-    private final TaskRunnerContext tools;
+    private final TaskRunnerContext context;
     private Optional<Stuck> stuck = Optional.empty();
 
     /** {@code graceEnd} is on the boot clock. {@code cause} is the first error, so that retries change no status. */
     private record Stuck(ContainerState container, Duration graceEnd, String cause) {}
 
-    ContainerStop(TaskRunnerContext tools) {
-        this.tools = tools;
+    ContainerStop(TaskRunnerContext context) {
+        this.context = context;
     }
 
     /** Fails with {@link Kind#UNSTOPPABLE} if the engine responds and the container still runs. */
     void run(ContainerState container, Duration grace) throws RuntimeFailure {
-        var now = tools.leases().now();
+        var now = context.leases().now();
         var graceEnd = stuck.map(Stuck::graceEnd).orElse(now.plus(grace));
         try {
-            tools.runtime()
+            context.runtime()
                     .stop(container.container(), graceEnd.compareTo(now) > 0 ? graceEnd.minus(now) : Duration.ZERO);
         } catch (RuntimeFailure failure) {
             if (failure.unreachable() && !failure.late()) {
                 throw failure;
             }
-            var running = tools.runtime()
+            var running = context.runtime()
                     .inspect(container.container())
                     .filter(state -> state.condition() == Condition.RUNNING);
             if (running.isPresent()) {
@@ -59,12 +59,12 @@ final class ContainerStop {
     }
 
     /** Reports the failure of {@link #run}, and ends the task once that is due and safe. The runner keeps trying to stop it. */
-    void report(Orders orders, TaskStatusTracker tracker) {
-        var task = orders.assignment();
+    void report(Instructions instructions, TaskStatusTracker tracker) {
+        var task = instructions.assignment();
         var state = stuck.orElseThrow();
         var hold = TaskAbandonment.obstacle(
                 task.spec(), task.slot(), state.container().anonymousVolumes().keySet());
-        boolean overdue = tools.leases().now().minus(state.graceEnd()).compareTo(AgentLimits.STOP_PATIENCE) >= 0;
+        boolean overdue = context.leases().now().minus(state.graceEnd()).compareTo(AgentLimits.KILL_TIMEOUT) >= 0;
         if (!tracker.phase().terminal() && hold.isEmpty() && overdue) {
             hold = isolate(state.container());
             if (hold.isEmpty()) {
@@ -74,15 +74,15 @@ final class ContainerStop {
                         state.cause());
                 var error = Task.STOP_FAILURE + "it was disconnected and left on its node: " + state.cause();
                 tracker.is(Statuses.abandoned(
-                        tracker.status(), orders.ends(), tools.clock().instant(), error));
+                        tracker.status(), instructions.ends(), context.clock().instant(), error));
             }
         }
         if (tracker.phase().terminal()) {
-            tools.staleTasks().ended(task.key());
+            context.staleTasks().ended(task.key());
             return;
         }
 
-        tracker.hindered(Task.STOP_FAILURE + hold.map(why -> why + ": ").orElse("") + state.cause());
+        tracker.blocked(Task.STOP_FAILURE + hold.map(why -> why + ": ").orElse("") + state.cause());
         if (tracker.phase() == Phase.RUNNING && !tracker.status().halted()) {
             tracker.is(tracker.status().halt()); // Takes an unhealthy task out of the load balancers.
         }
@@ -93,7 +93,7 @@ final class ContainerStop {
         for (var network : container.networks()) {
             try {
                 if (!network.equals("host") && !network.equals("none")) {
-                    tools.runtime().disconnect(container.container(), network);
+                    context.runtime().disconnect(container.container(), network);
                 }
             } catch (RuntimeFailure failure) {
                 LOG.warn("cannot disconnect container {}: {}", container.name(), failure.text());

@@ -54,19 +54,19 @@ public final class Contents {
     }
 
     /** Adds the new contents and drops those that no task references. Must not be called concurrently. */
-    public void follow(NodePicture picture, Map<ContentKey, Bytes> arrived) {
-        volumes.follow(picture);
+    public void update(NodePicture nodeState, Map<ContentKey, Bytes> arrived) {
+        volumes.update(nodeState);
         var all = new TreeMap<>(known);
         all.putAll(arrived);
         var named = new TreeSet<ContentKey>();
-        picture.tasks().values().forEach(task -> task.files().forEach(file -> named.add(file.content())));
+        nodeState.tasks().values().forEach(task -> task.files().forEach(file -> named.add(file.content())));
         all.keySet().retainAll(named);
         known = Immutable.sorted((Map<ContentKey, Bytes>) all);
-        downloads.ifPresent(store -> dropUnusedLayers(picture, store));
+        downloads.ifPresent(store -> dropUnusedLayers(nodeState, store));
     }
 
-    private void dropUnusedLayers(NodePicture picture, BlobStore store) {
-        var large = picture.tasks().values().stream()
+    private void dropUnusedLayers(NodePicture nodeState, BlobStore store) {
+        var large = nodeState.tasks().values().stream()
                 .flatMap(task -> task.files().stream())
                 .filter(file -> ArchiveConfigs.storedImage(file.reference()).isPresent())
                 .map(AssignedFile::content)

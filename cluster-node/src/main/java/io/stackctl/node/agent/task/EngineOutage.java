@@ -38,7 +38,7 @@ final class EngineOutage {
     }
 
     /** Records the container state that the engine reported; empty if there is no container. */
-    void told(Optional<ContainerState> container) {
+    void recordState(Optional<ContainerState> container) {
         var running = container.filter(state -> state.condition() == Condition.RUNNING);
         mayHaveStarted = running.isPresent();
         process = running.flatMap(processes::of);
@@ -52,12 +52,12 @@ final class EngineOutage {
     }
 
     /** Records that the engine is responding. */
-    void answered() {
+    void engineResponded() {
         silentSince = Optional.empty();
     }
 
     /** Returns the status to report while the engine is unreachable. {@code ending} means that the task should stop. */
-    Status judged(Status status, boolean ending, Instant now) {
+    Status statusDuringOutage(Status status, boolean ending, Instant now) {
         var since = silentSince.orElseGet(clock::uptime);
         silentSince = Optional.of(since);
         if (status.phase().terminal() || !idle(status)) {

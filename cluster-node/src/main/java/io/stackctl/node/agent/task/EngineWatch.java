@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 public final class EngineWatch implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(EngineWatch.class);
 
-    private final TaskRunnerContext tools;
+    private final TaskRunnerContext context;
     private final Listener listener;
     /** The container events that start or end its membership in a network. */
     private static final Set<String> ENDS = Set.of("start", "die");
@@ -50,8 +50,8 @@ public final class EngineWatch implements AutoCloseable {
     }
 
     /** Creates a watch without starting it. */
-    public EngineWatch(TaskRunnerContext tools, Listener listener) {
-        this.tools = tools;
+    public EngineWatch(TaskRunnerContext context, Listener listener) {
+        this.context = context;
         this.listener = listener;
         this.thread = Thread.ofVirtual().name("engine-watch").unstarted(this::run);
     }
@@ -70,15 +70,15 @@ public final class EngineWatch implements AutoCloseable {
     }
 
     private void run() {
-        var pauses = tools.retry().pauses();
+        var pauses = context.retry().pauses();
         boolean reconnecting = false;
         try {
             while (!Thread.currentThread().isInterrupted()) {
-                try (var events = tools.runtime().events()) {
+                try (var events = context.runtime().events()) {
                     stream = Optional.of(events);
                     pauses.reset();
                     connected = true;
-                    tools.networks().doubt();
+                    context.networks().invalidate();
                     if (reconnecting) {
                         listener.networksChanged();
                     }
@@ -121,7 +121,7 @@ public final class EngineWatch implements AutoCloseable {
             case EngineEvent.OfImage _ -> listener.imagesChanged();
             case EngineEvent.Disconnected(var container) -> listener.disconnected(container);
             case EngineEvent.NetworkRemoved(var name) -> {
-                if (tools.networks().removed(name)) {
+                if (context.networks().removed(name)) {
                     listener.networksChanged();
                 }
             }

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
  * queues up.
  */
 public final class Inbox {
-    private Orders orders;
+    private Instructions instructions;
     private boolean signalled;
 
     /**
@@ -21,22 +21,22 @@ public final class Inbox {
      *     started
      * @param gone whether the managers have deleted the task, so that it must be removed
      */
-    public record Orders(TaskAssignment assignment, boolean confirmed, boolean gone) {
+    public record Instructions(TaskAssignment assignment, boolean confirmed, boolean gone) {
         /** Whether a manager has ordered the task to stop. */
         public boolean ends() {
             return confirmed && (gone || assignment.desired().compareTo(Desired.SHUTDOWN) >= 0);
         }
     }
 
-    Inbox(Orders orders) {
-        this.orders = orders;
+    Inbox(Instructions instructions) {
+        this.instructions = instructions;
         this.signalled = true;
     }
 
     /** Unchanged orders do not wake the runner. */
-    synchronized void put(Orders latest) {
-        if (!latest.equals(orders)) {
-            orders = latest;
+    synchronized void put(Instructions latest) {
+        if (!latest.equals(instructions)) {
+            instructions = latest;
             signal();
         }
     }
@@ -46,12 +46,12 @@ public final class Inbox {
         notifyAll();
     }
 
-    synchronized Orders orders() {
-        return orders;
+    synchronized Instructions instructions() {
+        return instructions;
     }
 
     /** Waits for a signal or the timeout, and returns the latest orders. */
-    synchronized Orders await(Optional<Duration> atMost) throws InterruptedException {
+    synchronized Instructions await(Optional<Duration> atMost) throws InterruptedException {
         long end = System.nanoTime() + atMost.orElse(Duration.ZERO).toNanos();
         while (!signalled) {
             if (atMost.isEmpty()) {
@@ -65,6 +65,6 @@ public final class Inbox {
             TimeUnit.NANOSECONDS.timedWait(this, left);
         }
         signalled = false;
-        return orders;
+        return instructions;
     }
 }

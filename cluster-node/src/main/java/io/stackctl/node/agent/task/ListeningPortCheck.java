@@ -23,27 +23,27 @@ final class ListeningPortCheck {
     /** The poll interval is the time waited so far divided by this value, so polling slows down over time. */
     private static final int PART = 16;
 
-    private final TaskRunnerContext tools;
+    private final TaskRunnerContext context;
     private final BootClock clock;
     private Optional<Duration> since = Optional.empty();
     /** Whether the task has been a load balancer backend. From then on, the load balancers' target ports apply. */
     private boolean served;
 
-    ListeningPortCheck(TaskRunnerContext tools) {
-        this.tools = tools;
-        this.clock = tools.leases().clock();
+    ListeningPortCheck(TaskRunnerContext context) {
+        this.context = context;
+        this.clock = context.leases().clock();
     }
 
     /**
      * The result of checking a running container's ports.
      *
      * @param ready whether the task should get traffic: it listens, has no port to wait for, or the wait has timed out
-     * @param complaint the message for the user if the task does not listen; empty at first, because most tasks start
+     * @param problem the message for the user if the task does not listen; empty at first, because most tasks start
      *     listening quickly
      * @param again the delay until the next check
      */
-    record Answer(boolean ready, Optional<String> complaint, Optional<Duration> again) {
-        private static final Answer READY = new Answer(true, Optional.empty(), Optional.empty());
+    record Result(boolean ready, Optional<String> problem, Optional<Duration> again) {
+        private static final Result READY = new Result(true, Optional.empty(), Optional.empty());
 
         /** Also true if the task has no port to listen on. */
         boolean listens() {
@@ -51,22 +51,22 @@ final class ListeningPortCheck {
         }
     }
 
-    Answer ask(TaskAssignment task, ContainerState container) {
+    Result check(TaskAssignment task, ContainerState container) {
         var ports = ports(task);
         // If the ports were visible before and are not now, the process has exited. The engine will report that.
         var open = ports.isEmpty()
                 ? Optional.<OpenPorts>empty()
-                : tools.processes().openPorts(container).or(() -> since.map(_ -> OpenPorts.NONE));
+                : context.processes().openPorts(container).or(() -> since.map(_ -> OpenPorts.NONE));
         if (open.isEmpty() || ports.stream().anyMatch(open.get().outside()::contains)) {
-            return Answer.READY;
+            return Result.READY;
         }
         var from = since.orElseGet(clock::uptime);
         since = Optional.of(from);
         var waited = clock.uptime().minus(from);
-        return new Answer(
-                waited.compareTo(patience(task)) >= 0,
+        return new Result(
+                waited.compareTo(waitLimit(task)) >= 0,
                 waited.compareTo(AgentLimits.LISTEN_SILENCE) >= 0
-                        ? Optional.of(complaint(ports, open.get()))
+                        ? Optional.of(problem(ports, open.get()))
                         : Optional.empty(),
                 Optional.of(pause(waited)));
     }
@@ -80,7 +80,7 @@ final class ListeningPortCheck {
         if (isSandboxed(task)) {
             return ports;
         }
-        var targets = tools.publications().targets(task.key());
+        var targets = context.publications().targets(task.key());
         served |= !targets.isEmpty();
         ports.addAll(targets);
         for (var port : task.spec().ports()) {
@@ -98,20 +98,20 @@ final class ListeningPortCheck {
     }
 
     /** Capped at half the progress deadline, so that this wait alone does not fail the task. */
-    private static Duration patience(TaskAssignment task) {
+    private static Duration waitLimit(TaskAssignment task) {
         var half = task.spec().pace().progressDeadline().dividedBy(2);
-        return half.compareTo(AgentLimits.LISTEN_PATIENCE) < 0 ? half : AgentLimits.LISTEN_PATIENCE;
+        return half.compareTo(AgentLimits.LISTEN_TIMEOUT) < 0 ? half : AgentLimits.LISTEN_TIMEOUT;
     }
 
     private static Duration pause(Duration waited) {
         var part = waited.dividedBy(PART);
-        if (part.compareTo(AgentLimits.LISTEN_LOOK) < 0) {
-            return AgentLimits.LISTEN_LOOK;
+        if (part.compareTo(AgentLimits.LISTEN_POLL) < 0) {
+            return AgentLimits.LISTEN_POLL;
         }
-        return part.compareTo(AgentLimits.LISTEN_LOOK_LONGEST) < 0 ? part : AgentLimits.LISTEN_LOOK_LONGEST;
+        return part.compareTo(AgentLimits.LISTEN_POLL_LONGEST) < 0 ? part : AgentLimits.LISTEN_POLL_LONGEST;
     }
 
-    private static String complaint(Set<Integer> ports, OpenPorts open) {
+    private static String problem(Set<Integer> ports, OpenPorts open) {
         var inside = ports.stream().filter(open.loopback()::contains).findFirst();
         return inside.map(port -> "the container listens on port " + port
                         + " only on the loopback interface; configure it to listen on 0.0.0.0 instead of 127.0.0.1")

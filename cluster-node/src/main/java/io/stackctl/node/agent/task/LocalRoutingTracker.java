@@ -15,14 +15,14 @@ import java.util.concurrent.TimeUnit;
  */
 /** Tracks which tasks this node's DNS and published ports still route to, and which therefore cannot be stopped yet. */
 public final class LocalRoutingTracker {
-    private Optional<NodePicture> followed = Optional.empty();
+    private Optional<NodePicture> applied = Optional.empty();
 
     /**
      * Records the state that is applied to DNS and load balancing, or that was applied when the previous daemon
      * stopped.
      */
-    public synchronized void follow(NodePicture picture) {
-        followed = Optional.of(picture);
+    public synchronized void update(NodePicture nodeState) {
+        applied = Optional.of(nodeState);
         notifyAll();
     }
 
@@ -35,24 +35,25 @@ public final class LocalRoutingTracker {
     }
 
     private boolean reaches(TaskAssignment task) {
-        return followed.filter(picture -> publishes(picture, task)
-                        || task.addresses().stream().anyMatch(address -> names(picture, address)))
+        return applied.filter(nodeState -> publishes(nodeState, task)
+                        || task.addresses().stream().anyMatch(address -> names(nodeState, address)))
                 .isPresent();
     }
 
-    private static boolean publishes(NodePicture picture, TaskAssignment task) {
-        return picture.frontends().stream()
+    private static boolean publishes(NodePicture nodeState, TaskAssignment task) {
+        return nodeState.frontends().stream()
                 .flatMap(frontend -> frontend.backends().stream())
                 .anyMatch(backend -> backend.task().equals(task.key()));
     }
 
-    private static boolean names(NodePicture picture, TaskAddress task) {
-        boolean byServiceAddress = picture.services()
+    private static boolean names(NodePicture nodeState, TaskAddress task) {
+        boolean byServiceAddress = nodeState
+                .services()
                 .getOrDefault(task.network(), Table.empty())
                 .values()
                 .anyMatch(tasks -> tasks.contains(task.address()));
         return byServiceAddress
-                || Optional.ofNullable(picture.zones().get(task.network())).stream()
+                || Optional.ofNullable(nodeState.zones().get(task.network())).stream()
                         .flatMap(zone -> zone.names().values().stream())
                         .anyMatch(tasks -> tasks.contains(task.address()));
     }

@@ -11,14 +11,14 @@ final class MountRules {
     private MountRules() {}
 
     /** Returns the reason why a container with these mounts cannot be created, if any. */
-    static Optional<String> complaint(List<MountSpec> mounts) {
+    static Optional<String> problem(List<MountSpec> mounts) {
         return mounts.stream()
-                .map(MountRules::complaint)
+                .map(MountRules::problem)
                 .flatMap(Optional::stream)
                 .findFirst();
     }
 
-    private static Optional<String> complaint(MountSpec mount) {
+    private static Optional<String> problem(MountSpec mount) {
         if (!mount.target().startsWith("/") && !(mount instanceof MountSpec.NamedPipe)) {
             return Optional.of("invalid mount target, must be an absolute path: " + mount.target());
         }

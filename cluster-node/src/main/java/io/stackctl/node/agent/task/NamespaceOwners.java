@@ -21,8 +21,8 @@ public final class NamespaceOwners {
 
     private volatile Collection<TaskAssignment> tasks = List.of();
 
-    public void follow(NodePicture picture) {
-        tasks = picture.tasks().values();
+    public void update(NodePicture nodeState) {
+        tasks = nodeState.tasks().values();
     }
 
     /** The specs of the tasks that are meant to run on this node. */

@@ -21,9 +21,9 @@ public final class Networks {
     private final NetworkJoiner joiner;
     private volatile SortedMap<NetworkId, NetworkAssignment> wanted = Immutable.emptyMap();
     /** The networks known to exist. Guarded by {@code this}, so that creation and removal do not overlap. */
-    private final SortedMap<NetworkId, NetworkAssignment> made = new TreeMap<>();
+    private final SortedMap<NetworkId, NetworkAssignment> created = new TreeMap<>();
 
-    /** The engine reported the removal of a wanted network, so {@link #made} must be compared with its list. */
+    /** The engine reported the removal of a wanted network, so {@link #created} must be compared with its list. */
     private final AtomicBoolean removalReported = new AtomicBoolean();
 
     public Networks(ContainerRuntime runtime, NetworkJoiner joiner) {
@@ -53,7 +53,7 @@ public final class Networks {
     /** Creates a wanted network unless it is known to exist. */
     synchronized void ensure(NetworkAssignment network) throws RuntimeFailure {
         forgetRemoved();
-        if (!network.equals(made.get(network.id()))) {
+        if (!network.equals(created.get(network.id()))) {
             runtime.ensureNetwork(network);
             try {
                 joiner.join(network);
@@ -62,7 +62,7 @@ public final class Networks {
                         RuntimeFailure.Kind.BROKEN,
                         "cannot connect network " + network.spec().name() + " to other nodes: " + failure.getMessage());
             }
-            made.put(network.id(), network);
+            created.put(network.id(), network);
         }
     }
 
@@ -82,9 +82,9 @@ public final class Networks {
         if (removalReported.getAndSet(false)) {
             try {
                 var present = Set.copyOf(runtime.networks());
-                made.keySet().removeIf(id -> !present.contains(id.value()));
+                created.keySet().removeIf(id -> !present.contains(id.value()));
             } catch (RuntimeFailure failure) {
-                made.clear();
+                created.clear();
                 throw failure;
             }
         }
@@ -96,7 +96,7 @@ public final class Networks {
     }
 
     private void ensure(Collection<NetworkAssignment> networks) throws RuntimeFailure {
-        var trouble = Optional.<RuntimeFailure>empty();
+        var problem = Optional.<RuntimeFailure>empty();
         for (var network : networks) {
             try {
                 ensure(network);
@@ -104,19 +104,19 @@ public final class Networks {
                 if (failure.unreachable()) {
                     throw failure;
                 }
-                trouble = trouble.or(() -> Optional.of(failure));
+                problem = problem.or(() -> Optional.of(failure));
             }
         }
-        if (trouble.isPresent()) {
-            throw trouble.get();
+        if (problem.isPresent()) {
+            throw problem.get();
         }
     }
 
     /**
      * Forgets which networks exist, because they may have been removed, for example while the engine was unreachable.
      */
-    synchronized void doubt() {
-        made.clear();
+    synchronized void invalidate() {
+        created.clear();
     }
 
     /**
@@ -132,7 +132,7 @@ public final class Networks {
         var joinable = wanted.values().stream()
                 .filter(network -> network.range().isPresent())
                 .toList();
-        joinable.forEach(network -> made.remove(network.id()));
+        joinable.forEach(network -> created.remove(network.id()));
         try {
             ensure(joinable);
         } catch (RuntimeFailure failure) {
@@ -143,14 +143,14 @@ public final class Networks {
         }
         var there = new TreeSet<>(listed);
         // Include networks created since the list was read.
-        made.keySet().forEach(id -> there.add(id.value()));
+        created.keySet().forEach(id -> there.add(id.value()));
         for (var name : there) {
             var id = new NetworkId(name);
             if (wanted.containsKey(id)) {
                 continue;
             }
             try {
-                made.remove(id);
+                created.remove(id);
                 runtime.removeNetwork(name);
             } catch (RuntimeFailure failure) {
                 if (failure.kind() != RuntimeFailure.Kind.CONFLICT && failure.kind() != RuntimeFailure.Kind.REFUSED) {

@@ -22,9 +22,9 @@ public final class NodePublishedPorts {
         this.probe = probe;
     }
 
-    public void want(NodePicture picture) {
-        heldByOwnTask = picture::isHeldByOwnTask;
-        wanted = picture.frontends().stream().collect(Collectors.groupingBy(Frontend::service));
+    public void want(NodePicture nodeState) {
+        heldByOwnTask = nodeState::isHeldByOwnTask;
+        wanted = nodeState.frontends().stream().collect(Collectors.groupingBy(Frontend::service));
     }
 
     /** Returns why this node cannot serve one of the service's published ports; empty if it can serve all. */

@@ -9,7 +9,7 @@ import io.stackctl.spec.ServiceSpec;
 final class OutdatedSocketCheck {
     private OutdatedSocketCheck() {}
 
-    static void look(TaskSockets sockets, ServiceSpec spec, ContainerState container, TaskStatusTracker tracker) {
+    static void check(TaskSockets sockets, ServiceSpec spec, ContainerState container, TaskStatusTracker tracker) {
         if (container.label(Labels.SOCKET_MOUNT).isEmpty() && sockets.redirectsAny(spec.container())) {
             tracker.warns(
                     DockerSocket.OUTDATED

@@ -25,13 +25,13 @@ import java.util.Optional;
  * a daemon restart repeats no hook. Used by one runner thread.
  */
 final class PreStartHooks {
-    private final TaskRunnerContext tools;
+    private final TaskRunnerContext context;
     private final Runnable signal;
     private Optional<Images.Pull> pull = Optional.empty();
 
     /** {@code signal} is called when a pull has news. */
-    PreStartHooks(TaskRunnerContext tools, Runnable signal) {
-        this.tools = tools;
+    PreStartHooks(TaskRunnerContext context, Runnable signal) {
+        this.context = context;
         this.signal = signal;
     }
 
@@ -46,7 +46,7 @@ final class PreStartHooks {
         var hooks = hooks(task);
         for (int index = 0; index < hooks.size(); index++) {
             var title = "pre_start hook " + (index + 1);
-            var found = tools.runtime().inspect(name(task, index));
+            var found = context.runtime().inspect(name(task, index));
             if (found.isEmpty() || found.get().condition() == ContainerState.Condition.CREATED) {
                 return Optional.of(start(task, main, index).orElse("running " + title));
             }
@@ -65,9 +65,9 @@ final class PreStartHooks {
     /** Removes the hooks' containers, and kills a hook that is still running. */
     void remove(TaskAssignment task) throws RuntimeFailure {
         for (int index = 0; index < hooks(task).size(); index++) {
-            var found = tools.runtime().inspect(name(task, index));
+            var found = context.runtime().inspect(name(task, index));
             if (found.isPresent()) {
-                tools.runtime().remove(found.get().container());
+                context.runtime().remove(found.get().container());
             }
         }
     }
@@ -81,19 +81,19 @@ final class PreStartHooks {
         }
         var networks = new ArrayList<NetworkAssignment>();
         for (var address : task.addresses()) {
-            var network = tools.networks().find(address.network());
+            var network = context.networks().find(address.network());
             if (network.isEmpty()) {
                 return Optional.of("waiting for network " + address.network().value());
             }
             networks.add(network.get());
         }
-        var modes = tools.namespaces().modes(tools.runtime(), task);
+        var modes = context.namespaces().modes(context.runtime(), task);
         if (modes.isEmpty()) {
             return Optional.of(NamespaceOwners.WAIT);
         }
         var definition = definition(task, main, index, networks).joining(modes.get());
-        try (var _ = tools.starts().acquire(FairLimit.stackOf(task.spec()))) {
-            tools.runtime().start(tools.runtime().create(definition).container());
+        try (var _ = context.starts().acquire(FairLimit.stackOf(task.spec()))) {
+            context.runtime().start(context.runtime().create(definition).container());
         } catch (RuntimeFailure failure) {
             throw failure.unreachable()
                     ? failure
@@ -111,14 +111,14 @@ final class PreStartHooks {
                 pull = Optional.of(started);
                 return false;
             }
-            new ScopeCheck(tools, task).mayUse(image);
+            new ScopeCheck(context, task).mayUse(image);
         }
-        if (tools.images().present(image)) {
-            new ScopeCheck(tools, task).image(image);
+        if (context.images().present(image)) {
+            new ScopeCheck(context, task).image(image);
             return true;
         }
-        pull = Optional.of(
-                tools.images().pull(task, image, tools.logins().find(task.key().service(), image), signal));
+        pull = Optional.of(context.images()
+                .pull(task, image, context.logins().find(task.key().service(), image), signal));
         return false;
     }
 
@@ -127,8 +127,8 @@ final class PreStartHooks {
             TaskAssignment task, ContainerState main, int index, List<NetworkAssignment> networks)
             throws RuntimeFailure {
         var hook = hooks(task).get(index);
-        var template = new TaskTemplate(task, tools.owner().node(), tools.runtime()::describe);
-        var ofTask = ContainerDefinitions.of(task, tools.owner(), networks, List.of(), template);
+        var template = new TaskTemplate(task, context.owner().node(), context.runtime()::describe);
+        var ofTask = ContainerDefinitions.of(task, context.owner(), networks, List.of(), template);
         var environment = new ArrayList<>(ofTask.environment());
         var overridden =
                 hook.environment().stream().map(PreStartHooks::variableName).toList();
@@ -152,7 +152,7 @@ final class PreStartHooks {
                 ofTask.task(),
                 spec.withContainer(
                         container.withPrivileges(container.privileges().withPrivileged(hook.privileged()))),
-                Labels.ofHook(task, tools.owner()),
+                Labels.ofHook(task, context.owner()),
                 environment,
                 Optional.empty(),
                 List.of(),
@@ -164,7 +164,7 @@ final class PreStartHooks {
     private HookOutput output(ContainerState container) throws RuntimeFailure {
         var output = new HookOutput();
         var query = new LogQuery(false, 0, 0, AgentLimits.HOOK_OUTPUT_LINES, true, true);
-        try (var logs = tools.runtime().logs(container.container(), query)) {
+        try (var logs = context.runtime().logs(container.container(), query)) {
             for (var line = logs.next(); line.isPresent(); line = logs.next()) {
                 output.addLine(line.get().text());
             }

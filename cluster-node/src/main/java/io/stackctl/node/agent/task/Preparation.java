@@ -25,7 +25,7 @@ import java.util.Optional;
 
 /** Prepares a task's networks, image and files, and creates its container. Every step is idempotent. */
 final class Preparation {
-    private final TaskRunnerContext tools;
+    private final TaskRunnerContext context;
     private final Runnable signal;
     private Optional<Images.Pull> pull = Optional.empty();
     private boolean pulled;
@@ -35,14 +35,14 @@ final class Preparation {
     private boolean renewing;
 
     /** {@code signal} is called when a wait ends. */
-    Preparation(TaskRunnerContext tools, Runnable signal) {
-        this.tools = tools;
+    Preparation(TaskRunnerContext context, Runnable signal) {
+        this.context = context;
         this.signal = signal;
     }
 
     /** The result of a step. */
     sealed interface Progress {
-        record Made(Created created) implements Progress {}
+        record Done(Created created) implements Progress {}
 
         /** Nothing can be done until a signal or a new desired node state arrives. */
         record Waits(String message) implements Progress {}
@@ -50,17 +50,17 @@ final class Preparation {
 
     Progress step(TaskAssignment task, StartQueue queue) throws RuntimeFailure, InterruptedException {
         // Check this before slow steps: there is no point in pulling the image for an unreachable task.
-        var obstacle = tools.publications().obstacle(task.key().service());
+        var obstacle = context.publications().obstacle(task.key().service());
         if (obstacle.isPresent()) {
             throw new RuntimeFailure(Kind.REFUSED, obstacle.get());
         }
         var networks = new ArrayList<NetworkAssignment>();
         for (var address : task.addresses()) {
-            var network = tools.networks().find(address.network());
+            var network = context.networks().find(address.network());
             if (network.isEmpty()) {
                 return new Progress.Waits("waiting for network " + name(task, address));
             }
-            tools.networks().ensure(network.get());
+            context.networks().ensure(network.get());
             networks.add(network.get());
         }
         var container = task.spec().container();
@@ -74,21 +74,21 @@ final class Preparation {
         }
         boolean early = task.desired() == Desired.READY
                 && !SharedNamespaces.of(task.spec()).isEmpty();
-        var modes = tools.namespaces().modes(tools.runtime(), task);
+        var modes = context.namespaces().modes(context.runtime(), task);
         if (early || modes.isEmpty()) {
             return new Progress.Waits(NamespaceOwners.WAIT);
         }
         var resolvConf = resolvConf(task, networks);
-        var files = owners(tools, task).of(task.files());
-        var template = new TaskTemplate(task, tools.owner().node(), tools.runtime()::describe);
-        var contents = new TaskFiles(task, template, tools.contents()::find);
-        var placed = tools.files()
+        var files = owners(context, task).of(task.files());
+        var template = new TaskTemplate(task, context.owner().node(), context.runtime()::describe);
+        var contents = new TaskFiles(task, template, context.contents()::find);
+        var placed = context.files()
                 .place(
                         task.key().task().value(),
                         files,
                         resolvConf,
                         contents::content,
-                        tools.contents().layers());
+                        context.contents().layers());
         return switch (placed) {
             case Placed.Missing(var file) -> new Progress.Waits("waiting for the content of " + describe(file));
             case Placed.Ready(var binds) -> {
@@ -97,7 +97,7 @@ final class Preparation {
                     yield new Progress.Waits(StartQueue.WAITING);
                 }
                 try (var _ = turn.get()) {
-                    yield new Progress.Made(create(task, networks, binds, template, modes.get()));
+                    yield new Progress.Done(create(task, networks, binds, template, modes.get()));
                 }
             }
         };
@@ -106,20 +106,21 @@ final class Preparation {
     /** A task in another task's network namespace resolves names as that task does. */
     private Optional<String> resolvConf(TaskAssignment task, List<NetworkAssignment> own) throws RuntimeFailure {
         var owner =
-                tools.namespaces().owner(task, SharedNamespaces.Kind.NETWORK).orElse(task);
+                context.namespaces().owner(task, SharedNamespaces.Kind.NETWORK).orElse(task);
         var networks = owner.key().equals(task.key())
                 ? own
                 : owner.addresses().stream()
-                        .flatMap(address -> tools.networks().find(address.network()).stream())
+                        .flatMap(address -> context.networks().find(address.network()).stream())
                         .toList();
-        return ContainerDefinitions.resolvConf(owner, networks, tools.runtime().resolverDefaults());
+        return ContainerDefinitions.resolvConf(
+                owner, networks, context.runtime().resolverDefaults());
     }
 
-    static FileOwners owners(TaskRunnerContext tools, TaskAssignment task) throws RuntimeFailure {
+    static FileOwners owners(TaskRunnerContext context, TaskAssignment task) throws RuntimeFailure {
         boolean ofNode = task.spec().container().access().namespaces().user().equals(Optional.of("host"));
         return task.files().isEmpty() || ofNode
                 ? FileOwners.SAME
-                : tools.runtime().fileOwners();
+                : context.runtime().fileOwners();
     }
 
     private static String name(TaskAssignment task, TaskAddress address) {
@@ -141,7 +142,7 @@ final class Preparation {
         for (var reference : ArchiveConfigs.storedImages(task.spec().container())) {
             // A failed download is not kept, so that the next attempt starts another.
             var download = Optional.ofNullable(downloads.remove(reference))
-                    .orElseGet(() -> tools.images().pull(task, reference, Optional.empty(), signal));
+                    .orElseGet(() -> context.images().pull(task, reference, Optional.empty(), signal));
             boolean done = download.done();
             downloads.put(reference, download);
             if (!done) {
@@ -157,26 +158,26 @@ final class Preparation {
         if (pull.isPresent()) {
             var started = pull.get();
             pull = Optional.empty();
-            if (started.rateLimited() && image.contains("@") && tools.images().present(image)) {
+            if (started.rateLimited() && image.contains("@") && context.images().present(image)) {
                 // With a digest, even the policy "always" could only pull what the node already has.
-                tools.images().release(task.key());
+                context.images().release(task.key());
             } else if (!started.done()) {
                 pull = Optional.of(started);
                 return false;
             } else if (!renewing) {
-                new ScopeCheck(tools, task).mayUse(image);
+                new ScopeCheck(context, task).mayUse(image);
             }
             pulled = true;
         }
         boolean due = policy == PullPolicy.ALWAYS && !pulled;
-        if (!due && tools.images().present(image)) {
+        if (!due && context.images().present(image)) {
             return pulled || policy != PullPolicy.MISSING || !renews(task, image);
         }
         if (policy == PullPolicy.NEVER) {
             throw new RuntimeFailure(
                     Kind.REFUSED, "image " + image + " is not on this node, and the pull policy is never");
         }
-        pull = Optional.of(tools.images().pull(task, image, tools.logins().find(service, image), signal));
+        pull = Optional.of(context.images().pull(task, image, context.logins().find(service, image), signal));
         renewing = false;
         return false;
     }
@@ -188,7 +189,8 @@ final class Preparation {
     private boolean renews(TaskAssignment task, String image) {
         pulled = true;
         renewing = true;
-        pull = tools.images().renew(task, image, tools.logins().find(task.key().service(), image), signal);
+        pull = context.images()
+                .renew(task, image, context.logins().find(task.key().service(), image), signal);
         return pull.isPresent();
     }
 
@@ -199,23 +201,23 @@ final class Preparation {
             TaskTemplate template,
             Map<SharedNamespaces.Kind, String> modes)
             throws RuntimeFailure {
-        var anonymous = new AnonymousMounts(tools, task);
-        var order = anonymous.inherit(tools.sockets()
-                .redirect(ContainerDefinitions.of(anonymous.task(), tools.owner(), networks, binds, template)
+        var anonymous = new AnonymousMounts(context, task);
+        var order = anonymous.inherit(context.sockets()
+                .redirect(ContainerDefinitions.of(anonymous.task(), context.owner(), networks, binds, template)
                         .joining(modes)));
-        var complaint = MountRules.complaint(order.mounts());
-        if (complaint.isPresent()) {
-            throw new RuntimeFailure(Kind.REFUSED, complaint.get());
+        var problem = MountRules.problem(order.mounts());
+        if (problem.isPresent()) {
+            throw new RuntimeFailure(Kind.REFUSED, problem.get());
         }
 
         try {
-            return tools.runtime().create(ProjectVolumes.withSubpaths(tools, order));
+            return context.runtime().create(ProjectVolumes.withSubpaths(context, order));
         } catch (RuntimeFailure failure) {
             if (!failure.objectRemoved()) {
                 throw failure;
             }
             // A prune removed the image or a network just now. The next attempt restores it.
-            tools.networks().doubt();
+            context.networks().invalidate();
             throw new RuntimeFailure(Kind.BROKEN, failure.text());
         }
     }

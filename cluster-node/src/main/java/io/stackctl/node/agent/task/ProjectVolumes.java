@@ -47,24 +47,24 @@ final class ProjectVolumes {
         void apply(VolumeWriter volume) throws IOException, InvalidArchive, RuntimeFailure;
     }
 
-    void follow(NodePicture picture) {
-        desired = Optional.of(picture);
+    void update(NodePicture nodeState) {
+        desired = Optional.of(nodeState);
     }
 
     /** Whether the archives that {@link #beforeStart} needs have arrived. */
-    static boolean hasContents(TaskRunnerContext tools, TaskAssignment task) {
+    static boolean hasContents(TaskRunnerContext context, TaskAssignment task) {
         return task.files().stream()
                 .filter(file -> ArchiveConfigs.isSynced(file.reference()))
-                .allMatch(file -> tools.contents().find(file.content()).isPresent());
+                .allMatch(file -> context.contents().find(file.content()).isPresent());
     }
 
     /** Replaces subpaths with binds on an engine that lacks them. {@link #beforeStart} mounts their sources. */
-    static ContainerDefinition withSubpaths(TaskRunnerContext tools, ContainerDefinition container)
+    static ContainerDefinition withSubpaths(TaskRunnerContext context, ContainerDefinition container)
             throws RuntimeFailure {
         var mounts = new ArrayList<>(container.mounts());
         for (int i = 0; i < mounts.size(); i++) {
-            if (mounts.get(i) instanceof MountSpec.Volume volume && needsBind(tools, volume)) {
-                var source = tools.files().subpaths(container.task()).reserve(i);
+            if (mounts.get(i) instanceof MountSpec.Volume volume && needsBind(context, volume)) {
+                var source = context.files().subpaths(container.task()).reserve(i);
                 mounts.set(
                         i,
                         new MountSpec.Bind(
@@ -74,24 +74,24 @@ final class ProjectVolumes {
         return container.withMounts(mounts);
     }
 
-    private static boolean needsBind(TaskRunnerContext tools, MountSpec.Volume volume) throws RuntimeFailure {
+    private static boolean needsBind(TaskRunnerContext context, MountSpec.Volume volume) throws RuntimeFailure {
         return ArchiveConfigs.isProjectVolume(volume)
                 && volume.subpath().isPresent()
-                && ApiVersion.parse(tools.runtime().describe().engine().apiVersion())
+                && ApiVersion.parse(context.runtime().describe().engine().apiVersion())
                                 .compareTo(ApiVersion.VOLUME_SUBPATH)
                         < 0;
     }
 
     /** Fills the task's volumes once, and returns warnings for its status. */
-    List<String> beforeStart(TaskRunnerContext tools, TaskAssignment task) throws RuntimeFailure {
+    List<String> beforeStart(TaskRunnerContext context, TaskAssignment task) throws RuntimeFailure {
         var warnings = new ArrayList<String>();
         if (!volumes(task).isEmpty() && !running.containsKey(task.key())) {
             synchronized (this) {
                 for (var mount : volumes(task)) {
-                    warnings.addAll(sync(tools, task, mount));
+                    warnings.addAll(sync(context, task, mount));
                 }
-                warnings.addAll(importCopies(tools, task));
-                mountSubpaths(tools, task);
+                warnings.addAll(importCopies(context, task));
+                mountSubpaths(context, task);
                 runs(task);
             }
         }
@@ -105,10 +105,10 @@ final class ProjectVolumes {
     }
 
     /** A rollback leaves old tasks running, so their files are restored when the last task of another revision ends. */
-    void ended(TaskRunnerContext tools, TaskKey key) throws RuntimeFailure {
-        var assigned = desired.map(picture -> picture.tasks().get(key));
+    void ended(TaskRunnerContext context, TaskKey key) throws RuntimeFailure {
+        var assigned = desired.map(nodeState -> nodeState.tasks().get(key));
         if (assigned.isPresent()) {
-            tools.files().releaseLarge(assigned.get());
+            context.files().releaseLarge(assigned.get());
         }
         var task = running.get(key);
         if (task == null) {
@@ -121,19 +121,19 @@ final class ProjectVolumes {
                 others = List.copyOf(running.values()).reversed();
             }
             for (var mount : volumes(task)) {
-                restore(tools, task, mount, others);
+                restore(context, task, mount, others);
             }
             for (var other : others) {
                 // A copy whose task still counted as running was not marked as imported.
                 if (isSameSlot(task, other)) {
-                    var _ = importCopies(tools, other);
+                    var _ = importCopies(context, other);
                 }
             }
         }
     }
 
     private void restore(
-            TaskRunnerContext tools, TaskAssignment ended, MountSpec.Volume mount, List<TaskAssignment> others)
+            TaskRunnerContext context, TaskAssignment ended, MountSpec.Volume mount, List<TaskAssignment> others)
             throws RuntimeFailure {
         var own = archive(ended, mount).map(AssignedFile::content);
         if (own.isEmpty() || !own.get().equals(applied.getOrDefault(name(mount), own.get()))) {
@@ -149,40 +149,40 @@ final class ProjectVolumes {
                 .anyMatch(user -> archive(user.getKey(), user.getValue())
                         .map(AssignedFile::content)
                         .equals(own));
-        if (!needed && !users.isEmpty() && hasContents(tools, users.getFirst().getKey())) {
-            var _ = sync(tools, users.getFirst().getKey(), users.getFirst().getValue());
+        if (!needed && !users.isEmpty() && hasContents(context, users.getFirst().getKey())) {
+            var _ = sync(context, users.getFirst().getKey(), users.getFirst().getValue());
         }
     }
 
-    private List<String> sync(TaskRunnerContext tools, TaskAssignment task, MountSpec.Volume mount)
+    private List<String> sync(TaskRunnerContext context, TaskAssignment task, MountSpec.Volume mount)
             throws RuntimeFailure {
         var archive = archive(task, mount);
         if (archive.isEmpty()) {
             return List.of();
         }
-        var file = Preparation.owners(tools, task).of(List.of(archive.get())).getFirst();
-        var content = tools.contents()
+        var file = Preparation.owners(context, task).of(List.of(archive.get())).getFirst();
+        var content = context.contents()
                 .find(file.content())
                 .orElseThrow(() -> new RuntimeFailure(
                         Kind.BROKEN, "config " + file.reference().name() + " is missing"));
         applied.put(name(mount), file.content());
-        return change(tools, mount, volume -> {
+        return change(context, mount, volume -> {
             var reference = file.reference();
             var owner = new PinnedFile.Owner(
                     Integer.parseUnsignedInt(reference.uid()), Integer.parseUnsignedInt(reference.gid()));
-            ProjectSync.apply(volume, content.toArray(), tools.contents().layers(), owner);
+            ProjectSync.apply(volume, content.toArray(), context.contents().layers(), owner);
         });
     }
 
     /** Imports the copies that the slot's tasks on this node had where this task has a volume. A failed attempt leaves several. */
-    private List<String> importCopies(TaskRunnerContext tools, TaskAssignment task) throws RuntimeFailure {
+    private List<String> importCopies(TaskRunnerContext context, TaskAssignment task) throws RuntimeFailure {
         var warnings = new ArrayList<String>();
         var earlier = desired.stream()
-                .flatMap(picture -> picture.tasks().values().stream())
+                .flatMap(nodeState -> nodeState.tasks().values().stream())
                 .filter(other -> isSameSlot(task, other))
                 .toList();
         for (var mount : volumes(task)) {
-            var copies = tools.files()
+            var copies = context.files()
                     .replacedCopies(
                             earlier,
                             file -> isCopy(file) && hasTarget(file, mount),
@@ -192,8 +192,8 @@ final class ProjectVolumes {
                 if (copy.isImported()) {
                     continue;
                 }
-                warnings.addAll(change(tools, mount, volume -> {
-                    var archive = tools.contents().find(copy.file().content());
+                warnings.addAll(change(context, mount, volume -> {
+                    var archive = context.contents().find(copy.file().content());
                     var uploaded = archive.isPresent()
                             ? Optional.of(Manifest.read(archive.get().toArray()))
                             : Optional.<Manifest>empty();
@@ -207,25 +207,25 @@ final class ProjectVolumes {
         return warnings;
     }
 
-    private static void mountSubpaths(TaskRunnerContext tools, TaskAssignment task) throws RuntimeFailure {
+    private static void mountSubpaths(TaskRunnerContext context, TaskAssignment task) throws RuntimeFailure {
         var mounts = task.spec().container().mounts();
         for (int i = 0; i < mounts.size(); i++) {
             if (mounts.get(i) instanceof MountSpec.Volume mount
                     && ArchiveConfigs.isProjectVolume(mount)
                     && mount.subpath().isPresent()) {
                 int index = i;
-                var _ = change(tools, mount, volume -> {
+                var _ = change(context, mount, volume -> {
                     try (var source = volume.mountSource(mount.subpath().orElseThrow())) {
-                        tools.files().subpaths(task.key().task().value()).mountIfReserved(index, source.path());
+                        context.files().subpaths(task.key().task().value()).mountIfReserved(index, source.path());
                     }
                 });
             }
         }
     }
 
-    private static List<String> change(TaskRunnerContext tools, MountSpec.Volume mount, Change change)
+    private static List<String> change(TaskRunnerContext context, MountSpec.Volume mount, Change change)
             throws RuntimeFailure {
-        var engine = tools.runtime()
+        var engine = context.runtime()
                 .volumes()
                 .orElseThrow(() -> new RuntimeFailure(Kind.REFUSED, "this node's engine has no volumes"));
         var found = engine.ensure(name(mount), mount.labels(), Map.of());

@@ -19,7 +19,7 @@ import java.util.TreeSet;
 public final class Reporter {
     private final SortedMap<TaskKey, Status> latest = new TreeMap<>();
     private final SortedSet<TaskKey> unsent = new TreeSet<>();
-    private Optional<Batch> underWay = Optional.empty();
+    private Optional<Batch> inFlight = Optional.empty();
     private long sequence;
     private Runnable listener = () -> {};
 
@@ -31,7 +31,7 @@ public final class Reporter {
     }
 
     /** Sets the callback to run, on the reporting task's thread, when there is something new to send. */
-    public synchronized void onNews(Runnable callback) {
+    public synchronized void onChange(Runnable callback) {
         listener = callback;
     }
 
@@ -56,7 +56,7 @@ public final class Reporter {
 
     /** Returns the next batch; empty if a batch is in flight or nothing has changed. */
     public synchronized Optional<Batch> next() {
-        if (underWay.isPresent() || unsent.isEmpty()) {
+        if (inFlight.isPresent() || unsent.isEmpty()) {
             return Optional.empty();
         }
         var reports = new TreeMap<TaskKey, Status>();
@@ -67,30 +67,30 @@ public final class Reporter {
             keys.remove();
         }
         sequence++;
-        underWay = Optional.of(new Batch(sequence, reports));
-        return underWay;
+        inFlight = Optional.of(new Batch(sequence, reports));
+        return inFlight;
     }
 
     /** Records that the managers accepted a batch. An acknowledgment of an older batch is ignored. */
     public synchronized void accepted(long accepted) {
-        if (underWay.isPresent() && underWay.get().sequence() == accepted) {
-            underWay = Optional.empty();
+        if (inFlight.isPresent() && inFlight.get().sequence() == accepted) {
+            inFlight = Optional.empty();
         }
     }
 
     /** Marks the tasks of an unacknowledged batch to be sent again with their current statuses. */
-    public synchronized void unanswered(long lost) {
-        if (underWay.isPresent() && underWay.get().sequence() == lost) {
-            var again = new TreeSet<>(underWay.get().reports().keySet());
+    public synchronized void unacknowledged(long lost) {
+        if (inFlight.isPresent() && inFlight.get().sequence() == lost) {
+            var again = new TreeSet<>(inFlight.get().reports().keySet());
             again.retainAll(latest.keySet());
             unsent.addAll(again);
-            underWay = Optional.empty();
+            inFlight = Optional.empty();
         }
     }
 
     /** Marks all statuses to be sent again, for example in a new session. */
     public synchronized void startOver() {
-        underWay = Optional.empty();
+        inFlight = Optional.empty();
         unsent.addAll(latest.keySet());
     }
 

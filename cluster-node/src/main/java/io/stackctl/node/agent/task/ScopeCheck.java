@@ -20,7 +20,7 @@ import java.util.Optional;
  * Checks a task that a client with the deploy role deployed against what only its node knows: the expanded mounts, the volumes that
  * exist, and the images that are already present.
  */
-record ScopeCheck(TaskRunnerContext tools, TaskAssignment task) {
+record ScopeCheck(TaskRunnerContext context, TaskAssignment task) {
     private static final String REFUSED = "the deploy role does not permit this task: ";
 
     /** The tag that the engine appends to a plugin name without a tag. */
@@ -40,7 +40,7 @@ record ScopeCheck(TaskRunnerContext tools, TaskAssignment task) {
         if (policy.isPresent()) {
             mounts(policy.get());
             var joined =
-                    policy.get().checkJoined(task.spec(), tools.namespaces().specs());
+                    policy.get().checkJoined(task.spec(), context.namespaces().specs());
             if (!joined.isEmpty()) {
                 throw new RuntimeFailure(
                         Kind.REFUSED, REFUSED + joined.getFirst().text());
@@ -49,15 +49,15 @@ record ScopeCheck(TaskRunnerContext tools, TaskAssignment task) {
     }
 
     private void mounts(SpecPolicy policy) throws RuntimeFailure {
-        var ofImage = tools.runtime()
+        var ofImage = context.runtime()
                 .image(task.spec().container().image())
                 .map(LocalImage::volumes)
                 .orElse(List.of());
         var spec = AnonymousVolumes.withImagePaths(task.spec(), AnonymousVolumes.uncovered(task.spec(), ofImage));
         var complete = new TaskAssignment(
                 task.key(), task.version(), task.slot(), task.desired(), spec, task.addresses(), task.files());
-        var template = new TaskTemplate(complete, tools.owner().node(), tools.runtime()::describe);
-        var expanded = ContainerDefinitions.of(complete, tools.owner(), List.of(), List.of(), template)
+        var template = new TaskTemplate(complete, context.owner().node(), context.runtime()::describe);
+        var expanded = ContainerDefinitions.of(complete, context.owner(), List.of(), List.of(), template)
                 .mounts();
         var written = AnonymousVolumes.mounts(spec);
         for (int i = 0; i < written.size(); i++) {
@@ -71,7 +71,7 @@ record ScopeCheck(TaskRunnerContext tools, TaskAssignment task) {
     }
 
     private Optional<MountSpec.Volume> existing(MountSpec mount) throws RuntimeFailure {
-        var volumes = tools.runtime().volumes();
+        var volumes = context.runtime().volumes();
         return mount instanceof MountSpec.Volume volume && volume.name().isPresent() && volumes.isPresent()
                 ? volumes.get().find(volume.name().get()).map(found -> asMount(found, volume))
                 : Optional.empty();
@@ -95,12 +95,12 @@ record ScopeCheck(TaskRunnerContext tools, TaskAssignment task) {
     void mayUse(String image) {
         // Docker Hub's official images have no slash and are public. The managers check stored images.
         if (ImageUsers.repository(image).contains("/") && !image.startsWith(StoredReference.PREFIX)) {
-            tools.images()
+            context.images()
                     .users()
                     .add(
                             image,
                             Namespace.of(task.spec()).orElse(""),
-                            tools.logins().find(task.key().service(), image).isPresent());
+                            context.logins().find(task.key().service(), image).isPresent());
         }
     }
 
@@ -122,7 +122,7 @@ record ScopeCheck(TaskRunnerContext tools, TaskAssignment task) {
         }
         var repository = ImageUsers.repository(image);
         var needs = new Permission(Permission.Kind.IMAGE, repository);
-        var local = tools.runtime().image(image);
+        var local = context.runtime().image(image);
         if (local.isEmpty()
                 || image.startsWith(StoredReference.PREFIX)
                 || policy.get().allows(needs)
@@ -132,15 +132,15 @@ record ScopeCheck(TaskRunnerContext tools, TaskAssignment task) {
         if (local.get().id().startsWith("sha256:" + image)) {
             throw refused("the engine resolves " + image + " as the ID of an image; ", needs);
         }
-        var users = tools.images().users();
+        var users = context.images().users();
         // An image without a digest was built or loaded on this node. With the containerd image store, every image has
         // one.
         if (!repository.contains("/") || local.get().digests().isEmpty() || users.usedBy(image, policy.get()::covers)) {
             return;
         }
-        var login = tools.logins().find(task.key().service(), image);
+        var login = context.logins().find(task.key().service(), image);
         try {
-            var _ = tools.runtime().lookUp(image, login);
+            var _ = context.runtime().lookUp(image, login);
             mayUse(image);
         } catch (RuntimeFailure failure) {
             if (failure.unreachable()) {
@@ -150,7 +150,8 @@ record ScopeCheck(TaskRunnerContext tools, TaskAssignment task) {
                 throw refused(
                         "image " + image
                                 + " is on this node, but its registry did not confirm that the service may pull it: "
-                                + RegistryAccess.words(failure) + "; " + RegistryAccess.remedy(image, login.isPresent())
+                                + RegistryAccess.safeMessage(failure) + "; "
+                                + RegistryAccess.remedy(image, login.isPresent())
                                 + ", or ",
                         needs);
             }

@@ -11,12 +11,12 @@ import io.stackctl.view.TaskAssignment;
  * the spec pins no digest, only the node can detect this.
  */
 public final class StaleImageCheck {
-    private final TaskRunnerContext tools;
+    private final TaskRunnerContext context;
     /** The value of {@link Images#names} at the last check. */
-    private long looked = -1;
+    private long checkedVersion = -1;
 
-    StaleImageCheck(TaskRunnerContext tools) {
-        this.tools = tools;
+    StaleImageCheck(TaskRunnerContext context) {
+        this.context = context;
     }
 
     public static boolean mayMove(TaskAssignment task) {
@@ -24,14 +24,14 @@ public final class StaleImageCheck {
     }
 
     /** Queries the engine if image names have changed since the last check, and updates the task's warning. */
-    void look(TaskAssignment task, ContainerState container, TaskStatusTracker account) {
-        long names = tools.images().names();
-        if (looked == names || !mayMove(task) || account.phase() != Phase.RUNNING) {
+    void check(TaskAssignment task, ContainerState container, TaskStatusTracker account) {
+        long names = context.images().names();
+        if (checkedVersion == names || !mayMove(task) || account.phase() != Phase.RUNNING) {
             return;
         }
         var name = task.spec().container().image();
         try {
-            boolean moved = tools.runtime()
+            boolean moved = context.runtime()
                     .image(name)
                     .filter(now -> !container.image().isEmpty() && !now.id().equals(container.image()))
                     .isPresent();
@@ -45,7 +45,7 @@ public final class StaleImageCheck {
                     "a task runs an older image than the one now tagged " + name + " on its node; to replace it, run "
                             + update,
                     moved);
-            looked = names;
+            checkedVersion = names;
         } catch (RuntimeFailure _) {
             // The runner detects engine failures itself and retries.
         }

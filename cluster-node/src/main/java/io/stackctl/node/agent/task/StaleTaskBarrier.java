@@ -34,8 +34,8 @@ import org.slf4j.LoggerFactory;
 public final class StaleTaskBarrier implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(StaleTaskBarrier.class);
 
-    private final Duration patience;
-    private final BooleanSupplier engineAnswers;
+    private final Duration timeout;
+    private final BooleanSupplier engineResponds;
     private final TreeSet<TaskKey> ending = new TreeSet<>();
 
     /** The storage that each stale task writes, by task ID. It stays reserved after the timeout. */
@@ -49,10 +49,10 @@ public final class StaleTaskBarrier implements AutoCloseable {
     private Optional<Thread> waiting = Optional.empty();
     private Runnable onOver = () -> {};
 
-    /** {@code patience} is the extra time allowed beyond the stop grace period. {@code engineAnswers} may block. */
-    public StaleTaskBarrier(Duration patience, BooleanSupplier engineAnswers) {
-        this.patience = patience;
-        this.engineAnswers = engineAnswers;
+    /** {@code timeout} is the extra time allowed beyond the stop grace period. {@code engineResponds} may block. */
+    public StaleTaskBarrier(Duration timeout, BooleanSupplier engineResponds) {
+        this.timeout = timeout;
+        this.engineResponds = engineResponds;
     }
 
     /** Sets the callback to run, on any thread, when waiting tasks may start. */
@@ -70,11 +70,11 @@ public final class StaleTaskBarrier implements AutoCloseable {
         if (unwanted.isEmpty() && !unknown) {
             return;
         }
-        var least = unknown ? AgentLimits.STRANGER_GRACE : Duration.ZERO;
+        var least = unknown ? AgentLimits.UNKNOWN_TASK_GRACE : Duration.ZERO;
         var longest = unwanted.values().stream()
                 .map(task -> task.spec().container().stopGrace())
                 .reduce(least, (a, b) -> a.compareTo(b) > 0 ? a : b);
-        allowed = longest.plus(patience);
+        allowed = longest.plus(timeout);
         deadline = System.nanoTime() + allowed.toNanos();
         ending.addAll(unwanted.keySet());
         unwanted.forEach((key, task) -> writtenByTasks.put(
@@ -149,7 +149,7 @@ public final class StaleTaskBarrier implements AutoCloseable {
 
     private void await() {
         try {
-            while (!over(engineAnswers.getAsBoolean())) {
+            while (!over(engineResponds.getAsBoolean())) {
                 // The wait happens in over().
             }
             callback().run();
@@ -163,9 +163,9 @@ public final class StaleTaskBarrier implements AutoCloseable {
     }
 
     /** Waits briefly and returns whether the barrier is open. */
-    private synchronized boolean over(boolean answers) throws InterruptedException {
+    private synchronized boolean over(boolean responds) throws InterruptedException {
         long now = System.nanoTime();
-        if (!answers) {
+        if (!responds) {
             deadline = now + allowed.toNanos();
         } else if (deadline - now <= 0) {
             obstacle().ifPresent(left -> LOG.warn("starting tasks after a timeout; they were still {}", left));
@@ -173,8 +173,8 @@ public final class StaleTaskBarrier implements AutoCloseable {
             strangers = false;
         }
         if (obstacle().isPresent()) {
-            long look = AgentLimits.STALE_TASK_LOOK.toNanos();
-            TimeUnit.NANOSECONDS.timedWait(this, Math.clamp(deadline - now, 1, look));
+            long pollNanos = AgentLimits.STALE_TASK_POLL.toNanos();
+            TimeUnit.NANOSECONDS.timedWait(this, Math.clamp(deadline - now, 1, pollNanos));
         }
         if (obstacle().isPresent()) {
             return false;

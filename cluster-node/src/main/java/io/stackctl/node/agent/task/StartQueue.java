@@ -23,14 +23,14 @@ final class StartQueue {
     /** Reports a long wait, and clears the reason of any wait once it is the task's turn. Returns empty if the task is told to stop meanwhile. */
     Optional<FairLimit.Permit> await(TaskAssignment task) throws InterruptedException {
         var permit = starts.acquire(FairLimit.stackOf(task.spec()), AgentLimits.START_WAIT_REPORT, () -> {
-            tracker.says(WAITING);
-            return !inbox.orders().ends();
+            tracker.setMessage(WAITING);
+            return !inbox.instructions().ends();
         });
-        if (permit.isPresent() && inbox.orders().ends()) {
+        if (permit.isPresent() && inbox.instructions().ends()) {
             permit.get().close();
             return Optional.empty();
         }
-        permit.ifPresent(_ -> tracker.says(tracker.phase().name().toLowerCase(Locale.ROOT)));
+        permit.ifPresent(_ -> tracker.setMessage(tracker.phase().name().toLowerCase(Locale.ROOT)));
         return permit;
     }
 }

@@ -63,7 +63,7 @@ public final class Statuses {
         if (container.outOfMemory()) {
             error.append(": the container ran out of memory");
         }
-        container.error().ifPresent(words -> error.append(": ").append(words));
+        container.error().ifPresent(text -> error.append(": ").append(text));
         return failed(before, at, error.toString(), Optional.of(container.exitCode()));
     }
 
@@ -81,8 +81,8 @@ public final class Statuses {
     private static String output(Optional<String> lastProbe) {
         return lastProbe
                 .map(String::strip)
-                .filter(words -> !words.isEmpty())
-                .map(words -> ": " + shortened(words))
+                .filter(text -> !text.isEmpty())
+                .map(text -> ": " + shortened(text))
                 .orElse("");
     }
 
@@ -134,11 +134,11 @@ public final class Statuses {
     }
 
     /** The task is temporarily blocked. It keeps its phase and shows the reason. */
-    static Status hindered(Status before, Instant at, String reason) {
-        var words = Strings.atMost(reason, io.stackctl.cluster.Limits.MESSAGE_LENGTH);
+    static Status blocked(Status before, Instant at, String reason) {
+        var text = Strings.atMost(reason, io.stackctl.cluster.Limits.MESSAGE_LENGTH);
         // The new error hides that the task is unhealthy, which must not bring its traffic back.
         boolean unfit = before.halted() || (before.phase() == Phase.RUNNING && before.unhealthy());
-        return waiting(before, at, words, Optional.of(words), unfit);
+        return waiting(before, at, text, Optional.of(text), unfit);
     }
 
     /**
@@ -189,7 +189,7 @@ public final class Statuses {
         return "task: non-zero exit (" + code + ")";
     }
 
-    private static String shortened(String words) {
-        return Strings.atMost(words, AgentLimits.PROBE_OUTPUT);
+    private static String shortened(String text) {
+        return Strings.atMost(text, AgentLimits.PROBE_OUTPUT);
     }
 }

@@ -27,18 +27,18 @@ import org.slf4j.LoggerFactory;
 public final class Sweeper implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Sweeper.class);
 
-    private final TaskRunnerContext tools;
+    private final TaskRunnerContext context;
     private final Supplier<SortedSet<String>> known;
     private final Thread thread;
     private boolean allowed;
-    private boolean asked;
+    private boolean requested;
 
     /** When the next low-priority sweep is due, in {@link System#nanoTime} units. */
     private OptionalLong due = OptionalLong.empty();
 
     /** {@code known} supplies the IDs of the tasks that have a runner. */
-    public Sweeper(TaskRunnerContext tools, Supplier<SortedSet<String>> known) {
-        this.tools = tools;
+    public Sweeper(TaskRunnerContext context, Supplier<SortedSet<String>> known) {
+        this.context = context;
         this.known = known;
         this.thread = Thread.ofVirtual().name("sweeper").unstarted(this::run);
     }
@@ -56,7 +56,7 @@ public final class Sweeper implements AutoCloseable {
     }
 
     public synchronized void sweepSoon() {
-        asked = true;
+        requested = true;
         notifyAll();
     }
 
@@ -72,7 +72,7 @@ public final class Sweeper implements AutoCloseable {
     }
 
     private void run() {
-        var pauses = tools.retry().pauses();
+        var pauses = context.retry().pauses();
         try {
             while (true) {
                 awaitRequest();
@@ -94,50 +94,50 @@ public final class Sweeper implements AutoCloseable {
 
     private synchronized void awaitRequest() throws InterruptedException {
         goOnUnlessClosed();
-        while (!allowed || (!asked && due.isEmpty())) {
+        while (!allowed || (!requested && due.isEmpty())) {
             wait();
         }
-        while (!asked && due.getAsLong() - System.nanoTime() > 0) {
+        while (!requested && due.getAsLong() - System.nanoTime() > 0) {
             TimeUnit.NANOSECONDS.timedWait(this, due.getAsLong() - System.nanoTime());
         }
-        asked = false;
+        requested = false;
         due = OptionalLong.empty();
     }
 
     private void sweep() throws RuntimeFailure, IOException, InterruptedException {
         // List containers before tasks, so that a container that a runner creates in between is never seen as unknown.
-        var containers = tools.runtime().containers();
+        var containers = context.runtime().containers();
         var tasks = known.get();
         goOnUnlessClosed();
         var strangers = containers.stream()
                 .filter(container -> !tasks.contains(container.task()))
                 .toList();
-        tools.staleTasks().sweeping(strangers);
+        context.staleTasks().sweeping(strangers);
         var failure = Optional.<RuntimeFailure>empty();
         try (var executor = Executors.newVirtualThreadPerTaskExecutor()) {
             var ends = new ArrayList<Future<?>>();
-            for (var stranger : strangers) {
-                ends.add(executor.submit(() -> end(stranger)));
+            for (var unknown : strangers) {
+                ends.add(executor.submit(() -> end(unknown)));
             }
             for (var end : ends) {
                 finish(end);
             }
-            tools.staleTasks().swept();
+            context.staleTasks().swept();
         } catch (RuntimeFailure ofContainer) {
             // A container that cannot be stopped must not keep the files and networks of others on the node.
             failure = Optional.of(ofContainer);
         }
         goOnUnlessClosed();
-        var files = tools.files().tasks();
+        var files = context.files().tasks();
         var owners = known.get();
         for (var task : files) {
             if (!owners.contains(task)
                     && (failure.isEmpty()
                             || strangers.stream().noneMatch(left -> left.task().equals(task)))) {
-                tools.files().remove(task);
+                context.files().remove(task);
             }
         }
-        tools.networks().sweep();
+        context.networks().sweep();
         if (failure.isPresent()) {
             throw failure.get();
         }
@@ -150,12 +150,12 @@ public final class Sweeper implements AutoCloseable {
         }
     }
 
-    private Void end(OwnContainer stranger) throws RuntimeFailure {
-        LOG.info("removing container {}: its task is unknown to the managers", stranger.name());
-        if (stranger.running()) {
-            tools.runtime().stop(stranger.container(), AgentLimits.STRANGER_GRACE);
+    private Void end(OwnContainer unknown) throws RuntimeFailure {
+        LOG.info("removing container {}: its task is unknown to the managers", unknown.name());
+        if (unknown.running()) {
+            context.runtime().stop(unknown.container(), AgentLimits.UNKNOWN_TASK_GRACE);
         }
-        tools.runtime().remove(stranger.container());
+        context.runtime().remove(unknown.container());
         return null;
     }
 

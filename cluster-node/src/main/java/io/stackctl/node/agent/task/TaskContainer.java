@@ -17,16 +17,16 @@ import org.slf4j.LoggerFactory;
 public final class TaskContainer {
     private static final Logger LOG = LoggerFactory.getLogger(TaskContainer.class);
 
-    private final TaskRunnerContext tools;
+    private final TaskRunnerContext context;
     private final ContainerStop stop;
     private volatile Optional<String> id;
     private volatile boolean terminated;
     private Optional<Duration> pausedSince = Optional.empty();
 
     /** {@code recordedId} is the container ID in the task's status from before the daemon restarted. */
-    TaskContainer(TaskRunnerContext tools, Optional<String> recordedId) {
-        this.tools = tools;
-        this.stop = new ContainerStop(tools);
+    TaskContainer(TaskRunnerContext context, Optional<String> recordedId) {
+        this.context = context;
+        this.stop = new ContainerStop(context);
         this.id = recordedId;
     }
 
@@ -49,8 +49,8 @@ public final class TaskContainer {
      */
     Status exited(TaskKey task, Status before, ContainerState container) {
         var status = Statuses.withContainer(before, container);
-        var now = tools.clock().instant();
-        if (tools.leases().ended(task)) {
+        var now = context.clock().instant();
+        if (context.leases().ended(task)) {
             return Statuses.leaseOver(status, Optional.of(container.exitCode()), now);
         }
         return terminated && container.exitCode() == 0
@@ -61,9 +61,9 @@ public final class TaskContainer {
     /** Looks the container up by ID first, because {@code docker rename} changes the name. */
     Optional<ContainerState> find(TaskAssignment task) throws RuntimeFailure {
         var name = Labels.containerName(task);
-        var found = id.isPresent() ? tools.runtime().inspect(id.get()) : Optional.<ContainerState>empty();
+        var found = id.isPresent() ? context.runtime().inspect(id.get()) : Optional.<ContainerState>empty();
         if (found.isEmpty()) {
-            found = tools.runtime().inspect(name);
+            found = context.runtime().inspect(name);
         }
         found = found.filter(state ->
                 state.label(Labels.TASK).equals(Optional.of(task.key().task().value())));
@@ -77,7 +77,7 @@ public final class TaskContainer {
     /** Logs, exec and DNS identify a container by its name. */
     private void restoreName(ContainerState container, String name) throws RuntimeFailure {
         try {
-            tools.runtime().rename(container.container(), name);
+            context.runtime().rename(container.container(), name);
             LOG.info("container {} was renamed to {}; restored its name", name, container.name());
         } catch (RuntimeFailure failure) {
             if (failure.unreachable()) {
@@ -105,12 +105,12 @@ public final class TaskContainer {
             pausedSince = Optional.empty();
             return;
         }
-        var now = tools.leases().clock().uptime();
+        var now = context.leases().clock().uptime();
         var since = pausedSince.orElse(now);
         pausedSince = Optional.of(since);
         if (now.minus(since).compareTo(AgentLimits.PAUSE) >= 0) {
             LOG.warn("unpausing container {} after {} s", container.name(), AgentLimits.PAUSE.toSeconds());
-            tools.runtime().unpause(container.container());
+            context.runtime().unpause(container.container());
             pausedSince = Optional.empty();
         }
     }
@@ -122,7 +122,7 @@ public final class TaskContainer {
                 .flatMap(present -> task.addresses().stream()
                         .filter(assigned -> !present.contains(assigned.address()))
                         .findFirst()
-                        .map(assigned -> tools.networks()
+                        .map(assigned -> context.networks()
                                 .find(assigned.network())
                                 .map(network -> network.spec().name())
                                 .orElse(assigned.network().value())));
@@ -131,6 +131,9 @@ public final class TaskContainer {
     /** Stops the container with the task's grace period and returns its exit code. */
     int stop(TaskAssignment task, ContainerState container) throws RuntimeFailure {
         stop.run(container, task.spec().container().stopGrace());
-        return tools.runtime().inspect(container.container()).orElse(container).exitCode();
+        return context.runtime()
+                .inspect(container.container())
+                .orElse(container)
+                .exitCode();
     }
 }

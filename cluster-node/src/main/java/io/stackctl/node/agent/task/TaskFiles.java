@@ -66,10 +66,10 @@ final class TaskFiles {
                 throw refused(file, "the result is larger than " + AgentLimits.RENDERED_BYTES + " bytes");
             }
             return Bytes.of(bytes);
-        } catch (TemplateException mistake) {
+        } catch (TemplateException error) {
             boolean secret = file.content().kind() == AssignedFile.Kind.SECRET;
-            var reason = secret ? mistake.reasonOfSecret() : mistake.reason();
-            throw refused(file, "line " + mistake.line() + ": " + reason);
+            var reason = secret ? error.reasonOfSecret() : error.reason();
+            throw refused(file, "line " + error.line() + ": " + reason);
         }
     }
 

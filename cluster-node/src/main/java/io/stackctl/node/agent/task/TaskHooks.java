@@ -12,7 +12,7 @@ import java.util.Optional;
 
 /** Decides when the lifecycle hooks of one task run. Used by one runner thread. */
 final class TaskHooks {
-    private final TaskRunnerContext tools;
+    private final TaskRunnerContext context;
     private final Runnable signal;
     private final PreStartHooks preStart;
     private Optional<ExecHooks> postStart = Optional.empty();
@@ -37,10 +37,10 @@ final class TaskHooks {
     record PreStop(Duration grace, Optional<String> warning) {}
 
     /** {@code signal} is called when a wait ends. */
-    TaskHooks(TaskRunnerContext tools, Runnable signal) {
-        this.tools = tools;
+    TaskHooks(TaskRunnerContext context, Runnable signal) {
+        this.context = context;
         this.signal = signal;
-        this.preStart = new PreStartHooks(tools, signal);
+        this.preStart = new PreStartHooks(context, signal);
     }
 
     /** Returns what the task must wait for; empty if its container may start. */
@@ -59,7 +59,7 @@ final class TaskHooks {
             return new PostStart.Succeeded();
         }
         var run = postStart.orElseGet(() -> ExecHooks.start(
-                "post_start", hooks(task).postStart(), tools.runtime().uses(container.container()), signal));
+                "post_start", hooks(task).postStart(), context.runtime().uses(container.container()), signal));
         postStart = Optional.of(run);
         if (!run.done()) {
             return new PostStart.Running();
@@ -76,7 +76,7 @@ final class TaskHooks {
         preStopRan = true;
         long began = System.nanoTime();
         var run = ExecHooks.start(
-                "pre_stop", hooks(task).preStop(), tools.runtime().uses(container.container()), () -> {});
+                "pre_stop", hooks(task).preStop(), context.runtime().uses(container.container()), () -> {});
         try {
             var warning = run.await(grace)
                     ? run.failure()

@@ -4,7 +4,7 @@ import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Status;
 import io.stackctl.cluster.TaskKey;
-import io.stackctl.node.agent.task.Inbox.Orders;
+import io.stackctl.node.agent.task.Inbox.Instructions;
 import io.stackctl.node.agent.thread.RetryBackoff;
 import io.stackctl.node.docker.ContainerState;
 import io.stackctl.node.docker.ContainerState.Condition;
@@ -27,7 +27,7 @@ import java.util.Optional;
 /** Drives one task from assignment to removal on a dedicated thread. */
 public final class TaskRunner implements Runnable {
     private final TaskKey key;
-    private final TaskRunnerContext tools;
+    private final TaskRunnerContext context;
     private final Runnable onRemoved;
     private final Inbox inbox;
     private final Preparation preparation;
@@ -48,7 +48,7 @@ public final class TaskRunner implements Runnable {
     /** The number of engine failures in the current phase. */
     private int failures;
 
-    private volatile boolean waitsForPicture;
+    private volatile boolean waitsForState;
 
     /** What to wait for after a step. */
     private enum Next {
@@ -65,34 +65,38 @@ public final class TaskRunner implements Runnable {
      * @param onRemoved called after the task's container is removed
      */
     public TaskRunner(
-            TaskRunnerContext tools, Orders orders, Optional<Status> recorded, boolean fresh, Runnable onRemoved) {
-        this.key = orders.assignment().key();
-        this.tools = tools;
+            TaskRunnerContext context,
+            Instructions instructions,
+            Optional<Status> recorded,
+            boolean fresh,
+            Runnable onRemoved) {
+        this.key = instructions.assignment().key();
+        this.context = context;
         this.onRemoved = onRemoved;
-        this.inbox = new Inbox(orders);
-        this.preparation = new Preparation(tools, inbox::signal);
-        this.pauses = tools.retry().pauses();
-        this.outage = new EngineOutage(tools.processes(), tools.leases().clock(), fresh);
-        this.listening = new ListeningPortCheck(tools);
-        this.movedName = new StaleImageCheck(tools);
-        this.own = new TaskContainer(tools, recorded.flatMap(Status::container));
-        this.start = new ContainerStart(tools, outage);
-        this.hooks = new TaskHooks(tools, inbox::signal);
-        this.tracker = new TaskStatusTracker(tools.clock(), this::report, recorded);
-        this.queue = new StartQueue(tools.starts(), inbox, tracker);
-        this.volumes = new TaskVolumes(tools, tracker);
+        this.inbox = new Inbox(instructions);
+        this.preparation = new Preparation(context, inbox::signal);
+        this.pauses = context.retry().pauses();
+        this.outage = new EngineOutage(context.processes(), context.leases().clock(), fresh);
+        this.listening = new ListeningPortCheck(context);
+        this.movedName = new StaleImageCheck(context);
+        this.own = new TaskContainer(context, recorded.flatMap(Status::container));
+        this.start = new ContainerStart(context, outage);
+        this.hooks = new TaskHooks(context, inbox::signal);
+        this.tracker = new TaskStatusTracker(context.clock(), this::report, recorded);
+        this.queue = new StartQueue(context.starts(), inbox, tracker);
+        this.volumes = new TaskVolumes(context, tracker);
     }
 
     /** Passes new orders from the managers. May be called from any thread. */
-    public void follow(Orders orders) {
-        inbox.put(orders);
-        if (waitsForPicture) {
+    public void instruct(Instructions instructions) {
+        inbox.put(instructions);
+        if (waitsForState) {
             inbox.signal();
         }
     }
 
     /** Triggers a check of the container. May be called from any thread. */
-    public void look() {
+    public void checkSoon() {
         inbox.signal();
     }
 
@@ -100,23 +104,23 @@ public final class TaskRunner implements Runnable {
         return own;
     }
 
-    public Orders orders() {
-        return inbox.orders();
+    public Instructions instructions() {
+        return inbox.instructions();
     }
 
     @Override
     public void run() {
         try {
             while (true) {
-                var orders = inbox.await(pause);
+                var instructions = inbox.await(pause);
                 pause = Optional.empty();
                 try {
-                    waitsForPicture = false;
+                    waitsForState = false;
                     var before = tracker.phase();
-                    var next = step(orders);
+                    var next = step(instructions);
                     if (tracker.phase().terminal()) {
-                        tools.staleTasks().ended(key);
-                        tools.contents().volumes().ended(tools, key);
+                        context.staleTasks().ended(key);
+                        context.contents().volumes().ended(context, key);
                     }
                     recovered(before);
                     if (next == Next.END) {
@@ -130,7 +134,7 @@ public final class TaskRunner implements Runnable {
                     if (Thread.currentThread().isInterrupted()) {
                         return;
                     }
-                    pause = afterFailure(orders, failure);
+                    pause = afterFailure(instructions, failure);
                 }
             }
         } catch (InterruptedException _) {
@@ -138,74 +142,76 @@ public final class TaskRunner implements Runnable {
         }
     }
 
-    private Next step(Orders orders) throws RuntimeFailure, InterruptedException {
-        var desired = orders.assignment().desired();
+    private Next step(Instructions instructions) throws RuntimeFailure, InterruptedException {
+        var desired = instructions.assignment().desired();
         if (!adopted) {
-            adopt(orders);
+            adopt(instructions);
         }
-        if (orders.gone() || desired == Desired.REMOVE) {
-            return remove(orders);
+        if (instructions.gone() || desired == Desired.REMOVE) {
+            return remove(instructions);
         }
         if (tracker.phase().terminal()) {
             // `docker restart` ends the task and then starts its container again.
-            own.stopIfRunning(inspect(orders));
-            hooks.cancel(orders.assignment());
+            own.stopIfRunning(inspect(instructions));
+            hooks.cancel(instructions.assignment());
             return Next.SIGNAL;
         }
         if (desired == Desired.SHUTDOWN) {
-            return shutDown(orders.assignment());
+            return shutDown(instructions.assignment());
         }
         return switch (tracker.phase()) {
             case NEW, ASSIGNED -> move(Phase.ACCEPTED, "accepted");
             case ACCEPTED -> move(Phase.PREPARING, "preparing");
-            case PREPARING -> prepare(orders);
-            case READY -> ready(orders);
-            case STARTING, RUNNING -> watch(orders);
+            case PREPARING -> prepare(instructions);
+            case READY -> ready(instructions);
+            case STARTING, RUNNING -> watch(instructions);
             case COMPLETE, SHUTDOWN, FAILED, REJECTED, ORPHANED -> Next.SIGNAL;
         };
     }
 
     /** Adopts the container that an earlier run of the daemon created, and resumes the task from its current state. */
-    private void adopt(Orders orders) throws RuntimeFailure {
-        var found = inspect(orders);
+    private void adopt(Instructions instructions) throws RuntimeFailure {
+        var found = inspect(instructions);
         adopted = true;
         var recorded = tracker.status();
         if (found.isPresent()) {
             if (found.get().condition() != Condition.CREATED) {
-                volumes.remember(orders.assignment());
-                new ScopeCheck(tools, orders.assignment()).adopted();
+                volumes.remember(instructions.assignment());
+                new ScopeCheck(context, instructions.assignment()).adopted();
             }
-            tracker.is(Statuses.adopted(recorded, found.get(), tools.clock().instant()));
+            tracker.is(Statuses.adopted(recorded, found.get(), context.clock().instant()));
         } else if (!recorded.phase().terminal() && recorded.phase().compareTo(Phase.STARTING) >= 0) {
-            lost(orders);
+            lost(instructions);
         } else {
             tracker.is(recorded);
         }
     }
 
     /** A task never runs twice: a container that may have run is not recreated. */
-    private void lost(Orders orders) {
+    private void lost(Instructions instructions) {
         tracker.is(Statuses.removed(
-                tracker.status(), orders.assignment().desired(), tools.clock().instant()));
+                tracker.status(),
+                instructions.assignment().desired(),
+                context.clock().instant()));
     }
 
-    private Next prepare(Orders orders) throws RuntimeFailure, InterruptedException {
-        if (!orders.confirmed() || waitsForVolume(orders.assignment())) {
+    private Next prepare(Instructions instructions) throws RuntimeFailure, InterruptedException {
+        if (!instructions.confirmed() || waitsForVolume(instructions.assignment())) {
             return Next.SIGNAL;
         }
-        waitsForPicture = true;
-        var scope = new ScopeCheck(tools, orders.assignment());
+        waitsForState = true;
+        var scope = new ScopeCheck(context, instructions.assignment());
         scope.run();
-        return switch (preparation.step(orders.assignment(), queue)) {
+        return switch (preparation.step(instructions.assignment(), queue)) {
             case Preparation.Progress.Waits(var message)
-            when message.equals(NamespaceOwners.WAIT) -> awaitOwners(orders);
+            when message.equals(NamespaceOwners.WAIT) -> awaitOwners(instructions);
             case Preparation.Progress.Waits(var message) -> {
-                tracker.says(message);
+                tracker.setMessage(message);
                 yield Next.SIGNAL;
             }
-            case Preparation.Progress.Made(var created) -> {
+            case Preparation.Progress.Done(var created) -> {
                 scope.run();
-                var container = tools.runtime().inspect(created.container());
+                var container = context.runtime().inspect(created.container());
                 // The engine returns warnings only on creation, so keep the earlier warnings for an existing
                 // container.
                 var before = created.warnings().isEmpty()
@@ -215,18 +221,18 @@ public final class TaskRunner implements Runnable {
                         .map(state -> Statuses.withContainer(before, state))
                         .orElse(before);
                 var phase = status.phase() == Phase.STARTING ? Phase.STARTING : Phase.READY;
-                tracker.is(status.moved(phase, tools.clock().instant(), "prepared"));
+                tracker.is(status.moved(phase, context.clock().instant(), "prepared"));
                 yield Next.AGAIN;
             }
         };
     }
 
     /** A task that joins namespaces is ready without a container, which can be created only once their owners run. */
-    private Next awaitOwners(Orders orders) {
-        if (orders.assignment().desired() == Desired.READY) {
+    private Next awaitOwners(Instructions instructions) {
+        if (instructions.assignment().desired() == Desired.READY) {
             return tracker.phase() == Phase.PREPARING ? move(Phase.READY, "prepared") : Next.SIGNAL;
         }
-        tracker.says(NamespaceOwners.WAIT);
+        tracker.setMessage(NamespaceOwners.WAIT);
         // The engine's events wake only the owner's runner.
         pause = Optional.of(AgentLimits.NAMESPACE_POLL);
         return Next.SIGNAL;
@@ -242,36 +248,37 @@ public final class TaskRunner implements Runnable {
     }
 
     /** The container may wait here for a long time, during which a prune removes it or an operator starts it. */
-    private Next ready(Orders orders) throws RuntimeFailure, InterruptedException {
-        var found = inspect(orders);
+    private Next ready(Instructions instructions) throws RuntimeFailure, InterruptedException {
+        var found = inspect(instructions);
         if (found.isPresent() && found.get().condition() != Condition.CREATED) {
             own.stopIfRunning(found);
-            tools.runtime().remove(found.get().container());
+            context.runtime().remove(found.get().container());
             return Next.AGAIN;
         }
-        if (orders.assignment().desired() == Desired.READY) {
+        if (instructions.assignment().desired() == Desired.READY) {
             return Next.SIGNAL;
         }
-        return found.isEmpty() ? prepare(orders) : move(Phase.STARTING, "starting");
+        return found.isEmpty() ? prepare(instructions) : move(Phase.STARTING, "starting");
     }
 
-    private Next watch(Orders orders) throws RuntimeFailure, InterruptedException {
-        var found = inspect(orders);
+    private Next watch(Instructions instructions) throws RuntimeFailure, InterruptedException {
+        var found = inspect(instructions);
         if (found.isEmpty() && start.neverRan()) {
-            return prepare(orders);
+            return prepare(instructions);
         }
         if (found.isEmpty()) {
-            lost(orders);
+            lost(instructions);
             return Next.SIGNAL;
         }
         var container = found.get();
         return switch (container.condition()) {
-            case CREATED -> orders.confirmed() ? start(orders.assignment(), container) : Next.SIGNAL;
+            case CREATED -> instructions.confirmed() ? start(instructions.assignment(), container) : Next.SIGNAL;
             case RUNNING -> {
-                tools.contents().volumes().runs(orders.assignment());
-                movedName.look(orders.assignment(), container, tracker);
-                OutdatedSocketCheck.look(tools.sockets(), orders.assignment().spec(), container, tracker);
-                yield watchRunning(orders.assignment(), container);
+                context.contents().volumes().runs(instructions.assignment());
+                movedName.check(instructions.assignment(), container, tracker);
+                OutdatedSocketCheck.check(
+                        context.sockets(), instructions.assignment().spec(), container, tracker);
+                yield watchRunning(instructions.assignment(), container);
             }
             case EXITED, DEAD -> {
                 tracker.is(own.exited(key, tracker.status(), container));
@@ -293,7 +300,7 @@ public final class TaskRunner implements Runnable {
             obstacle = hooks.beforeStart(task, container);
         }
         if (obstacle.isPresent()) {
-            tracker.says(obstacle.get());
+            tracker.setMessage(obstacle.get());
             return Next.SIGNAL;
         }
         volumes.remember(task);
@@ -303,11 +310,11 @@ public final class TaskRunner implements Runnable {
 
     /** Writes the project's files to the task's volumes, or returns what that waits for. */
     private Optional<String> fillVolumes(TaskAssignment task) throws RuntimeFailure {
-        if (!ProjectVolumes.hasContents(tools, task)) {
-            waitsForPicture = true;
+        if (!ProjectVolumes.hasContents(context, task)) {
+            waitsForState = true;
             return Optional.of("waiting for the project's files");
         }
-        tools.contents().volumes().beforeStart(tools, task).forEach(warning -> tracker.warns(warning, true));
+        context.contents().volumes().beforeStart(context, task).forEach(warning -> tracker.warns(warning, true));
         return Optional.empty();
     }
 
@@ -316,7 +323,7 @@ public final class TaskRunner implements Runnable {
         if (lostNetwork.isPresent()) {
             int code = own.stop(task, container);
             tracker.is(Statuses.disconnected(
-                    tracker.status(), code, lostNetwork.get(), tools.clock().instant()));
+                    tracker.status(), code, lostNetwork.get(), context.clock().instant()));
             return Next.SIGNAL;
         }
         own.limitPause(container);
@@ -324,13 +331,13 @@ public final class TaskRunner implements Runnable {
             switch (hooks.afterStart(task, container)) {
                 case TaskHooks.PostStart.Succeeded _ -> {}
                 case TaskHooks.PostStart.Running _ -> {
-                    tracker.says("running post_start hooks");
+                    tracker.setMessage("running post_start hooks");
                     return Next.SIGNAL;
                 }
                 case TaskHooks.PostStart.Failed(var error) -> {
                     int code = own.stop(task, container);
                     var status = Statuses.withContainer(tracker.status(), container);
-                    tracker.is(Statuses.failed(status, tools.clock().instant(), error, Optional.of(code)));
+                    tracker.is(Statuses.failed(status, context.clock().instant(), error, Optional.of(code)));
                     return Next.SIGNAL;
                 }
             }
@@ -340,7 +347,7 @@ public final class TaskRunner implements Runnable {
             case HEALTHY -> {
                 runs(container);
                 if (tracker.status().unhealthy()) {
-                    tracker.complains(Optional.empty());
+                    tracker.setError(Optional.empty());
                 }
                 yield Next.SIGNAL;
             }
@@ -356,7 +363,7 @@ public final class TaskRunner implements Runnable {
                 int code = own.stop(task, container);
                 var status = Statuses.withContainer(tracker.status(), container);
                 tracker.is(Statuses.unhealthy(
-                        status, code, container.lastProbe(), tools.clock().instant()));
+                        status, code, container.lastProbe(), context.clock().instant()));
                 yield Next.SIGNAL;
             }
         };
@@ -364,32 +371,32 @@ public final class TaskRunner implements Runnable {
 
     /** Reports only the first output, because every report is a write to the cluster state. */
     private Next keepUnhealthy(ContainerState container) {
-        if (tracker.isHindered()) {
+        if (tracker.isBlocked()) {
             return Next.AGAIN; // This step clears the engine failure, and with it any error that is set now.
         }
         if (!tracker.status().unhealthy()) {
-            tracker.complains(Optional.of(Statuses.failingCheck(container.lastProbe())));
+            tracker.setError(Optional.of(Statuses.failingCheck(container.lastProbe())));
         }
         return Next.SIGNAL;
     }
 
     private Next listen(TaskAssignment task, ContainerState container) {
         failures = 0; // This step is polled often, so occasional failures must not add up to the limit.
-        if (tracker.isHindered()) {
+        if (tracker.isBlocked()) {
             return Next.AGAIN; // This step clears the engine failure. Check again, because the earlier error may still
             // apply.
         }
         if (tracker.phase() == Phase.STARTING || tracker.status().error().isPresent()) {
-            waitsForPicture = true; // An update may correct the service's ports.
-            var answer = listening.ask(task, container);
-            waitsForPicture = answer.complaint().isPresent();
-            if (answer.ready()) {
+            waitsForState = true; // An update may correct the service's ports.
+            var result = listening.check(task, container);
+            waitsForState = result.problem().isPresent();
+            if (result.ready()) {
                 runs(container);
             }
-            if (answer.listens() || answer.complaint().isPresent()) {
-                tracker.complains(answer.complaint());
+            if (result.listens() || result.problem().isPresent()) {
+                tracker.setError(result.problem());
             }
-            pause = answer.again();
+            pause = result.again();
         }
         return Next.SIGNAL;
     }
@@ -398,79 +405,81 @@ public final class TaskRunner implements Runnable {
         if (tracker.phase() == Phase.STARTING) {
             tracker.is(Statuses.running(
                     Statuses.withContainer(tracker.status(), container),
-                    tools.clock().instant()));
+                    context.clock().instant()));
         }
     }
 
     private Next shutDown(TaskAssignment task) throws RuntimeFailure, InterruptedException {
         hooks.cancel(task);
-        var container = inspect(inbox.orders());
+        var container = inspect(inbox.instructions());
         if (container.isPresent() && container.get().condition() == Condition.RUNNING) {
-            tools.traffic().awaitNone(task);
+            context.traffic().awaitNone(task);
             var preStop = hooks.beforeStop(task, container.get());
             preStop.warning().ifPresent(warning -> tracker.warns(warning, true));
             own.stopper().run(container.get(), preStop.grace());
-            container = tools.runtime().inspect(container.get().container());
+            container = context.runtime().inspect(container.get().container());
         }
         var code =
                 container.filter(state -> state.condition() == Condition.EXITED).map(ContainerState::exitCode);
-        tracker.is(Statuses.onRequest(tracker.status(), code, tools.clock().instant()));
+        tracker.is(Statuses.onRequest(tracker.status(), code, context.clock().instant()));
         return Next.SIGNAL;
     }
 
-    private Next remove(Orders orders) throws RuntimeFailure, InterruptedException {
+    private Next remove(Instructions instructions) throws RuntimeFailure, InterruptedException {
         if (!tracker.phase().terminal()) {
-            shutDown(orders.assignment());
+            shutDown(instructions.assignment());
         }
-        var container = inspect(orders);
+        var container = inspect(instructions);
         if (container.isPresent()) {
-            tools.runtime().remove(container.get().container());
+            context.runtime().remove(container.get().container());
         }
-        hooks.cancel(orders.assignment());
-        tools.files().remove(key.task().value());
+        hooks.cancel(instructions.assignment());
+        context.files().remove(key.task().value());
         return Next.END;
     }
 
-    private Optional<ContainerState> inspect(Orders orders) throws RuntimeFailure {
-        var found = own.find(orders.assignment());
+    private Optional<ContainerState> inspect(Instructions instructions) throws RuntimeFailure {
+        var found = own.find(instructions.assignment());
         found.ifPresent(start::observed);
-        outage.told(found);
+        outage.recordState(found);
         return found;
     }
 
     /** Returns the delay before the next attempt; empty if the failure ended the task. */
-    private Optional<Duration> afterFailure(Orders orders, RuntimeFailure failure) {
+    private Optional<Duration> afterFailure(Instructions instructions, RuntimeFailure failure) {
         if (failure.kind() == Kind.UNSTOPPABLE) {
-            own.stopper().report(orders, tracker);
+            own.stopper().report(instructions, tracker);
             return Optional.of(pauses.next());
         }
-        boolean ending = orders.gone() || orders.assignment().desired().compareTo(Desired.SHUTDOWN) >= 0;
+        boolean ending =
+                instructions.gone() || instructions.assignment().desired().compareTo(Desired.SHUTDOWN) >= 0;
         boolean mayPass =
-                failure.kind() == Kind.BROKEN && ++failures < tools.retry().tries();
+                failure.kind() == Kind.BROKEN && ++failures < context.retry().tries();
         if (failure.unreachable() || ending || mayPass || tracker.phase().terminal()) {
-            tracker.hindered(failure.text());
+            tracker.blocked(failure.text());
             if (failure.unreachable()) {
-                followOutage(ending);
+                reportOutage(ending);
             }
             return Optional.of(pauses.next());
         }
-        tracker.is(Statuses.failed(tracker.status(), tools.clock().instant(), failure.text(), Optional.empty()));
+        tracker.is(Statuses.failed(tracker.status(), context.clock().instant(), failure.text(), Optional.empty()));
         return Optional.empty();
     }
 
-    private void followOutage(boolean ending) {
-        var judged = outage.judged(tracker.status(), ending, tools.clock().instant());
-        if (!judged.equals(tracker.status())) {
-            tracker.is(judged);
+    private void reportOutage(boolean ending) {
+        var outageStatus = outage.statusDuringOutage(
+                tracker.status(), ending, context.clock().instant());
+        if (!outageStatus.equals(tracker.status())) {
+            tracker.is(outageStatus);
         }
         if (tracker.phase().terminal()) {
-            tools.staleTasks().ended(key);
+            context.staleTasks().ended(key);
         }
     }
 
     private void recovered(Phase before) {
         pauses.reset();
-        outage.answered();
+        outage.engineResponded();
         own.stopper().reset();
         if (tracker.phase() != before) {
             failures = 0;
@@ -479,16 +488,16 @@ public final class TaskRunner implements Runnable {
     }
 
     private Next move(Phase phase, String message) {
-        tracker.is(tracker.status().moved(phase, tools.clock().instant(), message));
+        tracker.is(tracker.status().moved(phase, context.clock().instant(), message));
         return Next.AGAIN;
     }
 
     private void report(Status status) {
         if (status.phase().terminal()) {
-            tools.images().release(key);
+            context.images().release(key);
         }
-        if (!inbox.orders().gone()) {
-            tools.reporter().report(key, status);
+        if (!inbox.instructions().gone()) {
+            context.reporter().report(key, status);
         }
     }
 }

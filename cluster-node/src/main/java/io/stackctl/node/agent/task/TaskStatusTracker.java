@@ -38,14 +38,14 @@ final class TaskStatusTracker {
     }
 
     /** Sets the message without changing the phase. */
-    void says(String message) {
+    void setMessage(String message) {
         if (!message.equals(status.message())) {
             is(status.moved(status.phase(), clock.instant(), Strings.atMost(message, Limits.MESSAGE_LENGTH)));
         }
     }
 
     /** Sets or clears the error without changing the message. */
-    void complains(Optional<String> error) {
+    void setError(Optional<String> error) {
         if (!error.equals(status.error())) {
             is(Statuses.with(status, clock.instant(), status.message(), error));
         }
@@ -65,19 +65,19 @@ final class TaskStatusTracker {
     }
 
     /** Reports an engine failure that may be temporary. */
-    void hindered(String reason) {
+    void blocked(String reason) {
         if (status.phase().terminal()) {
             return;
         }
         undisturbed = undisturbed.or(() -> Optional.of(status));
-        var hindered = Statuses.hindered(status, clock.instant(), reason);
-        if (!hindered.error().equals(status.error())) {
-            is(hindered);
+        var blocked = Statuses.blocked(status, clock.instant(), reason);
+        if (!blocked.error().equals(status.error())) {
+            is(blocked);
         }
     }
 
     /** Whether the status currently shows an engine failure. */
-    boolean isHindered() {
+    boolean isBlocked() {
         return undisturbed.isPresent();
     }
 

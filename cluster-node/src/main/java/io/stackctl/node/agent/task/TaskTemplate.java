@@ -49,9 +49,9 @@ public final class TaskTemplate {
         var data = data();
         try {
             return GoTemplate.parse(text, TaskPlaceholders.FUNCTIONS).applyStrictly(data, AgentLimits.TEMPLATE_WORK);
-        } catch (TemplateException mistake) {
+        } catch (TemplateException error) {
             var actions = ACTION.matcher(text).results().map(MatchResult::group).collect(Collectors.joining(" "));
-            throw new RuntimeFailure(Kind.REFUSED, "cannot expand template " + actions + ": " + mistake.reason());
+            throw new RuntimeFailure(Kind.REFUSED, "cannot expand template " + actions + ": " + error.reason());
         }
     }
 
@@ -64,9 +64,9 @@ public final class TaskTemplate {
 
     private Value data() throws RuntimeFailure {
         if (data.isEmpty()) {
-            var machine = host.describe();
+            var description = host.describe();
             data = Optional.of(TaskPlaceholders.data(
-                    task.key(), task.slot(), task.spec(), node, machine.hostname(), machine.platform()));
+                    task.key(), task.slot(), task.spec(), node, description.hostname(), description.platform()));
         }
         return data.orElseThrow();
     }

@@ -8,14 +8,14 @@ import io.stackctl.volume.VolumeNames;
 import java.util.Optional;
 
 /** Keeps a task from starting on an empty replacement for a volume that has disappeared from this node. */
-record TaskVolumes(TaskRunnerContext tools, TaskStatusTracker tracker) {
+record TaskVolumes(TaskRunnerContext context, TaskStatusTracker tracker) {
     /** Returns whether the task has to wait, and shows the reason in its status for as long as it does. */
     boolean holdBack(TaskAssignment task) throws RuntimeFailure {
         for (var name : VolumeNames.guarded(task.spec(), task.slot())) {
-            var condition = tools.volumes().condition(name);
+            var condition = context.volumes().condition(name);
             if (condition != VolumeCondition.INTACT) {
-                var hostname = tools.runtime().describe().hostname();
-                tracker.complains(condition.obstacle(name, hostname).map(why -> Task.VOLUME_WAIT + why));
+                var hostname = context.runtime().describe().hostname();
+                tracker.setError(condition.obstacle(name, hostname).map(why -> Task.VOLUME_WAIT + why));
                 return true;
             }
         }
@@ -23,13 +23,13 @@ record TaskVolumes(TaskRunnerContext tools, TaskStatusTracker tracker) {
                 .error()
                 .filter(why -> why.startsWith(Task.VOLUME_WAIT))
                 .isPresent()) {
-            tracker.complains(Optional.empty());
+            tracker.setError(Optional.empty());
         }
         return false;
     }
 
     /** Called when the task's container starts, and when a restarted daemon finds that it has. */
     void remember(TaskAssignment task) {
-        VolumeNames.guarded(task.spec(), task.slot()).forEach(tools.volumes()::remember);
+        VolumeNames.guarded(task.spec(), task.slot()).forEach(context.volumes()::remember);
     }
 }

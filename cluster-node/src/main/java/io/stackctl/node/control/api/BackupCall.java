@@ -41,13 +41,13 @@ final class BackupCall implements Runnable {
      * Starts the backup on its own thread. Must be called from the RPC method. Fails if there is no cluster or the
      * passphrase is invalid.
      *
-     * @param asked the manager that the client connected to
+     * @param recipient the manager that the client connected to
      */
-    static void start(ClusterState state, NodeId asked, String passphrase, StreamObserver<BackupPart> observer) {
+    static void start(ClusterState state, NodeId recipient, String passphrase, StreamObserver<BackupPart> observer) {
         try {
             Certificates.trust(state);
             var outbox = new Outbox<>((ServerCallStreamObserver<BackupPart>) observer);
-            var label = BackupLabel.of(state, asked, Instant.now());
+            var label = BackupLabel.of(state, recipient, Instant.now());
             var call = new BackupCall(outbox, state, label, BackupMessages.passphrase(passphrase));
             Thread.ofVirtual().name("backup").start(call);
         } catch (StatusException e) {

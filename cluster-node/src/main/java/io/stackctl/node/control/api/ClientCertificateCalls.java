@@ -47,15 +47,15 @@ final class ClientCertificateCalls {
             throws StatusException, InterruptedException {
         var grant = message.hasGrant() ? grant(message.getGrant()) : Grant.ADMIN;
         while (true) {
-            var made = made(Certificates.trust(publisher.state()), message.getRequestId(), message)
+            var issued = issueCertificate(Certificates.trust(publisher.state()), message.getRequestId(), message)
                     .withGrant(grant);
             try {
                 // The certificate grants no access until this request commits, so a discarded certificate is harmless.
-                Replies.await(loop.ask(
-                        new ClientCertificateRequests.Admit(new RequestId(message.getRequestId()), made.client())));
-                return reply(made);
+                Replies.await(loop.submit(
+                        new ClientCertificateRequests.Admit(new RequestId(message.getRequestId()), issued.client())));
+                return reply(issued);
             } catch (StatusException refused) {
-                if (ClientCertificateRequests.outlives(made.client(), Certificates.trust(publisher.state()))) {
+                if (ClientCertificateRequests.outlives(issued.client(), Certificates.trust(publisher.state()))) {
                     throw refused;
                 }
                 // A root rotation began after the certificate was issued. It would become invalid with the old root
@@ -70,8 +70,8 @@ final class ClientCertificateCalls {
      *
      * @param request the ID of the request for the certificate
      */
-    Certificates.IssuedClientCertificate made(Trust trust, String request, IssueClientCertificateRequest message)
-            throws StatusException {
+    Certificates.IssuedClientCertificate issueCertificate(
+            Trust trust, String request, IssueClientCertificateRequest message) throws StatusException {
         var life = Duration.ofSeconds(message.getLifeSeconds());
         check(message.getName(), life);
         var id = new ClientId(DerivedId.of(publisher.state(), request));
@@ -79,12 +79,12 @@ final class ClientCertificateCalls {
                 trust, id, message.getName(), message.getSigningRequest().toByteArray(), life);
     }
 
-    static IssueClientCertificateReply reply(Certificates.IssuedClientCertificate made) {
+    static IssueClientCertificateReply reply(Certificates.IssuedClientCertificate issued) {
         return IssueClientCertificateReply.newBuilder()
-                .setCertificates(made.chain())
-                .setRoots(made.roots())
-                .setClusterId(made.cluster().value())
-                .setClient(TrustCodec.toMessage(made.client()))
+                .setCertificates(issued.chain())
+                .setRoots(issued.roots())
+                .setClusterId(issued.cluster().value())
+                .setClient(TrustCodec.toMessage(issued.client()))
                 .build();
     }
 
@@ -102,8 +102,8 @@ final class ClientCertificateCalls {
     private static Grant grant(GrantMessage message) throws StatusException {
         try {
             return TrustCodec.grant(message);
-        } catch (DecodeException wrong) {
-            throw invalid(String.valueOf(wrong.getMessage()));
+        } catch (DecodeException invalid) {
+            throw invalid(String.valueOf(invalid.getMessage()));
         }
     }
 
@@ -125,12 +125,12 @@ final class ClientCertificateCalls {
     RemoveContentsReply revoke(RemoveContentsRequest message) throws StatusException, InterruptedException {
         var request = new ClientCertificateRequests.Revoke(
                 new RequestId(message.getRequestId()), message.getNamesOrIdsList());
-        return ServiceMessages.reply(Replies.await(loop.ask(request)));
+        return ServiceMessages.reply(Replies.await(loop.submit(request)));
     }
 
     RemoveContentsReply update(UpdateClientCertificatesRequest message) throws StatusException, InterruptedException {
         var request = new ClientCertificateRequests.Update(
                 new RequestId(message.getRequestId()), message.getNamesOrIdsList(), grant(message.getGrant()));
-        return ServiceMessages.reply(Replies.await(loop.ask(request)));
+        return ServiceMessages.reply(Replies.await(loop.submit(request)));
     }
 }

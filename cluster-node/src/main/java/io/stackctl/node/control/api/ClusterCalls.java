@@ -86,7 +86,7 @@ final class ClusterCalls {
                 demotions.check(demoted.get().id());
             }
         }
-        var done = Replies.await(loop.ask(new NodeRequests.Update(
+        var done = Replies.await(loop.submit(new NodeRequests.Update(
                 new RequestId(message.getRequestId()),
                 message.getNode(),
                 availability,
@@ -94,7 +94,7 @@ final class ClusterCalls {
                 Pairs.fromMessages(message.getAddLabelsList()),
                 message.getRemoveLabelsList(),
                 message.getForce(),
-                answering(message))));
+                reachableManagers(message))));
         var reply = UpdateNodeReply.newBuilder().setChanged(done.changed());
         Lookup.nodes(publisher.state(), done.id())
                 .only()
@@ -104,10 +104,10 @@ final class ClusterCalls {
     }
 
     /** Returns the reachable managers. For a demotion, polls until they form a quorum without the demoted node. */
-    private SortedSet<NodeId> answering(UpdateNodeRequest message) throws InterruptedException {
+    private SortedSet<NodeId> reachableManagers(UpdateNodeRequest message) throws InterruptedException {
         var state = publisher.state();
         var node = Lookup.nodes(state, message.getNode()).only();
-        return managers.look(
+        return managers.poll(
                 state,
                 found -> message.getRole() != NodeRoleMessage.NODE_ROLE_WORKER
                         || node.isEmpty()
@@ -115,7 +115,7 @@ final class ClusterCalls {
     }
 
     RemoveNodeReply remove(RemoveNodeRequest message) throws StatusException, InterruptedException {
-        var id = Replies.await(loop.ask(
+        var id = Replies.await(loop.submit(
                 new NodeRequests.Remove(new RequestId(message.getRequestId()), message.getNode(), message.getForce())));
         return RemoveNodeReply.newBuilder().setId(id).build();
     }
@@ -133,9 +133,9 @@ final class ClusterCalls {
         var id = new RequestId(message.getRequestId());
         var before = publisher.state();
         // A retry means that the response with the key was lost, so send the key again.
-        boolean tellsKey = UnlockKeys.of(before).isEmpty()
+        boolean revealsKey = UnlockKeys.of(before).isEmpty()
                 || (message.getAutolock() && before.requests().get(id).isPresent());
-        var revision = Replies.await(loop.ask(new ClusterRequests.Update(
+        var revision = Replies.await(loop.submit(new ClusterRequests.Update(
                 id,
                 message.hasTaskHistory() ? Optional.of(message.getTaskHistory()) : Optional.empty(),
                 message.hasNodeDownAfterMillis()
@@ -154,7 +154,7 @@ final class ClusterCalls {
                 message.hasLogRotation() ? Optional.of(message.getLogRotation()) : Optional.empty(),
                 message.hasImageCleanup() ? Optional.of(message.getImageCleanup()) : Optional.empty())));
         var reply = UpdateClusterReply.newBuilder().setRevision(revision.value());
-        if (tellsKey) {
+        if (revealsKey) {
             UnlockKeys.of(publisher.state()).map(UnlockKey::text).ifPresent(reply::setUnlockKey);
         }
         return reply.build();
@@ -193,7 +193,7 @@ final class ClusterCalls {
 
     UnlockKeyReply unlockKey(UnlockKeyRequest message) throws StatusException, InterruptedException {
         if (message.getRotate()) {
-            Replies.await(loop.ask(
+            Replies.await(loop.submit(
                     new ClusterRequests.RotateUnlockKey(new RequestId(message.getRequestId()), UnlockKey.create())));
         }
         return UnlockKeyReply.newBuilder()
@@ -212,36 +212,36 @@ final class ClusterCalls {
             return rotating(done.get().revision(), now, client(now, message));
         }
         var before = Certificates.trust(publisher.state());
-        var wish = new RootRotationStart.RotationTarget(
+        var target = new RootRotationStart.RotationTarget(
                 message.getRoot(), message.getRootKey(), urls(message.getExternalsList(), message.getRoot()));
         try {
-            var begun = certificates.next(before).begin(wish);
-            var client = client(begun, message);
-            var revision = Replies.await(loop.ask(new ClusterRequests.RotateRoot(
+            var rotating = certificates.next(before).begin(target);
+            var client = client(rotating, message);
+            var revision = Replies.await(loop.submit(new ClusterRequests.RotateRoot(
                     id,
                     before,
-                    begun,
+                    rotating,
                     message.hasCertificateLifeSeconds()
                             ? Optional.of(Duration.ofSeconds(message.getCertificateLifeSeconds()))
                             : Optional.empty(),
                     client.map(Certificates.IssuedClientCertificate::client))));
-            return rotating(revision, begun, client);
+            return rotating(revision, rotating, client);
         } catch (TrustException refused) {
             throw invalid(refused);
         }
     }
 
     /** Issues a certificate under the new root for a caller whose certificate was issued under the old root. */
-    private Optional<Certificates.IssuedClientCertificate> client(Trust begun, RotateRootRequest message)
+    private Optional<Certificates.IssuedClientCertificate> client(Trust rotating, RotateRootRequest message)
             throws StatusException {
         return message.hasClient()
-                ? Optional.of(clients.made(begun, message.getRequestId(), message.getClient()))
+                ? Optional.of(clients.issueCertificate(rotating, message.getRequestId(), message.getClient()))
                 : Optional.empty();
     }
 
     private static RotateRootReply rotating(
-            Revision revision, Trust begun, Optional<Certificates.IssuedClientCertificate> client) {
-        var reply = RotateRootReply.newBuilder().setRevision(revision.value()).setRoot(begun.issuingRoot());
+            Revision revision, Trust rotating, Optional<Certificates.IssuedClientCertificate> client) {
+        var reply = RotateRootReply.newBuilder().setRevision(revision.value()).setRoot(rotating.issuingRoot());
         client.map(ClientCertificateCalls::reply).ifPresent(reply::setClient);
         return reply.build();
     }
@@ -249,7 +249,7 @@ final class ClusterCalls {
     JoinTokenReply joinToken(JoinTokenRequest message) throws StatusException, DecodeException, InterruptedException {
         var role = NodeCodec.fromMessage(message.getRole());
         if (message.getRotate()) {
-            Replies.await(loop.ask(new ClusterRequests.RotateToken(
+            Replies.await(loop.submit(new ClusterRequests.RotateToken(
                     new RequestId(message.getRequestId()), role, JoinToken.newSecret())));
         }
         var state = publisher.state();

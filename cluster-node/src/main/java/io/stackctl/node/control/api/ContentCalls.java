@@ -39,7 +39,7 @@ final class ContentCalls {
                 Pairs.fromMessages(message.getLabelsList()),
                 Bytes.of(message.getContent().toByteArray()),
                 Optional.of(message.getTemplateDriver()).filter(driver -> !driver.isEmpty()));
-        var id = parts.ask(request, message.getPartOfStack())
+        var id = parts.submit(request, message.getPartOfStack())
                 .orElseGet(() -> ContentListings.idOf(publisher.state(), kind, message.getName()));
         return CreateContentReply.newBuilder().setId(id).build();
     }
@@ -51,7 +51,7 @@ final class ContentCalls {
                 kind,
                 message.getNamesOrIdsList(),
                 !message.getPartOfStack().isEmpty());
-        return ServiceMessages.reply(Replies.await(loop.ask(request)));
+        return ServiceMessages.reply(Replies.await(loop.submit(request)));
     }
 
     LabelContentReply label(LabelContentRequest message, ObjectKind kind) throws StatusException, InterruptedException {
@@ -60,7 +60,7 @@ final class ContentCalls {
                 kind,
                 message.getId(),
                 Pairs.fromMessages(message.getLabelsList()));
-        Replies.await(loop.ask(request));
+        Replies.await(loop.submit(request));
         return LabelContentReply.getDefaultInstance();
     }
 }

@@ -98,7 +98,7 @@ import java.util.TreeSet;
  */
 public final class ControlService extends ControlGrpc.ControlImplBase {
     /** The lock holder shown to waiting clients when a Docker client deploys a stack one API call at a time. */
-    private static final String TOOL = "a Docker client";
+    private static final String DOCKER_CLIENT_HOLDER = "a Docker client";
 
     private final NodeId self;
     private final Publisher publisher;
@@ -138,7 +138,7 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
         this.deploys = new DeployCalls(publisher, loop, digests, ports, volumes);
         this.logs = logs;
         this.locks = locks;
-        var parts = new StackParts(loop, (id, stack) -> write(id, List.of(stack), "", TOOL, "deploy"));
+        var parts = new StackParts(loop, (id, stack) -> write(id, List.of(stack), "", DOCKER_CLIENT_HOLDER, "deploy"));
         this.services = new ServiceCalls(publisher, loop, digests, parts, ports, volumes);
         this.contents = new ContentCalls(publisher, loop, parts);
         this.networks = new NetworkCalls(publisher, loop, parts);
@@ -148,7 +148,7 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
 
     @Override
     public void deploy(DeployRequest message, StreamObserver<DeployReply> observer) {
-        Replies.answer(observer, () -> {
+        Replies.respond(observer, () -> {
             var stacks = List.of(message.getStack().getName());
             try (var _ = write(message.getRequestId(), stacks, message.getLockToken(), message.getAuthor(), "deploy")) {
                 return deploys.deploy(message);
@@ -163,12 +163,12 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
 
     @Override
     public void planStack(DeployRequest message, StreamObserver<PlanMessage> observer) {
-        Replies.answer(observer, () -> deploys.preview(message));
+        Replies.respond(observer, () -> deploys.preview(message));
     }
 
     @Override
     public void rollbackStack(RollbackStackRequest message, StreamObserver<DeployReply> observer) {
-        Replies.answer(observer, () -> {
+        Replies.respond(observer, () -> {
             var request = new StackRequests.Rollback(
                     new RequestId(message.getRequestId()),
                     message.getName(),
@@ -179,18 +179,18 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
             var stacks = List.of(message.getName());
             try (var _ =
                     write(message.getRequestId(), stacks, message.getLockToken(), message.getAuthor(), "rollback")) {
-                return DeployReplies.reply(Replies.await(loop.ask(request)));
+                return DeployReplies.reply(Replies.await(loop.submit(request)));
             }
         });
     }
 
     @Override
     public void removeStacks(RemoveStacksRequest message, StreamObserver<RemoveStacksReply> observer) {
-        Replies.answer(observer, () -> {
+        Replies.respond(observer, () -> {
             var request = new StackRequests.Remove(
                     new RequestId(message.getRequestId()), message.getNamesList(), message.getDryRun());
             try (var _ = write(message.getRequestId(), message.getNamesList(), message.getLockToken(), "", "rm")) {
-                return RemovalMessages.reply(Replies.await(loop.ask(request)));
+                return RemovalMessages.reply(Replies.await(loop.submit(request)));
             }
         });
     }
@@ -223,22 +223,22 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
 
     @Override
     public void createService(CreateServiceRequest message, StreamObserver<ServiceReply> observer) {
-        Replies.answer(observer, () -> services.create(message));
+        Replies.respond(observer, () -> services.create(message));
     }
 
     @Override
     public void updateService(UpdateServiceRequest message, StreamObserver<ServiceReply> observer) {
-        Replies.answer(observer, () -> services.update(message));
+        Replies.respond(observer, () -> services.update(message));
     }
 
     @Override
     public void rollbackService(RollbackServiceRequest message, StreamObserver<ServiceReply> observer) {
-        Replies.answer(observer, () -> services.rollback(message));
+        Replies.respond(observer, () -> services.rollback(message));
     }
 
     @Override
     public void removeServices(RemoveContentsRequest message, StreamObserver<RemoveContentsReply> observer) {
-        Replies.answer(observer, () -> services.remove(message));
+        Replies.respond(observer, () -> services.remove(message));
     }
 
     @Override
@@ -248,93 +248,93 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
 
     @Override
     public void describeStack(DescribeStackRequest message, StreamObserver<StackSpecMessage> observer) {
-        Replies.answer(observer, () -> StackDescriptions.reply(publisher.state(), message));
+        Replies.respond(observer, () -> StackDescriptions.reply(publisher.state(), message));
     }
 
     @Override
     public void describeRevision(DescribeRevisionRequest message, StreamObserver<StackSpecMessage> observer) {
-        Replies.answer(observer, () -> StackDescriptions.reply(publisher.state(), message));
+        Replies.respond(observer, () -> StackDescriptions.reply(publisher.state(), message));
     }
 
     @Override
     public void awaitRevision(AwaitRevisionRequest message, StreamObserver<AwaitRevisionReply> observer) {
-        Replies.answer(observer, () -> newerRevision(message));
+        Replies.respond(observer, () -> newerRevision(message));
     }
 
     @Override
     public void listStacks(ListStacksRequest message, StreamObserver<ListStacksReply> observer) {
-        Replies.answer(observer, () -> listings().stacks());
+        Replies.respond(observer, () -> listings().stacks());
     }
 
     @Override
     public void listServices(ListServicesRequest message, StreamObserver<ListServicesReply> observer) {
-        Replies.answer(observer, () -> listings().services(message));
+        Replies.respond(observer, () -> listings().services(message));
     }
 
     @Override
     public void listTasks(ListTasksRequest message, StreamObserver<ListTasksReply> observer) {
-        Replies.answer(observer, () -> listings().tasks(message, publisher.state()));
+        Replies.respond(observer, () -> listings().tasks(message, publisher.state()));
     }
 
     @Override
     public void listNodes(ListNodesRequest message, StreamObserver<ListNodesReply> observer) {
         if (message.getManagersOnly()) {
-            Replies.answer(observer, () -> new Listings(publisher.state()).managers());
+            Replies.respond(observer, () -> new Listings(publisher.state()).managers());
             return;
         }
-        Replies.answer(
+        Replies.respond(
                 observer,
                 () -> new Listings(publisher.state())
                         .nodes(
-                                Forwarding.asked().orElse(self).value(),
+                                Forwarding.originalRecipient().orElse(self).value(),
                                 leader.node().map(NodeId::value).orElse(""),
                                 managers.silent(publisher.state())));
     }
 
     @Override
     public void updateNode(UpdateNodeRequest message, StreamObserver<UpdateNodeReply> observer) {
-        Replies.answer(observer, () -> cluster.update(message));
+        Replies.respond(observer, () -> cluster.update(message));
     }
 
     @Override
     public void removeNode(RemoveNodeRequest message, StreamObserver<RemoveNodeReply> observer) {
-        Replies.answer(observer, () -> cluster.remove(message));
+        Replies.respond(observer, () -> cluster.remove(message));
     }
 
     @Override
     public void describeCluster(DescribeClusterRequest message, StreamObserver<ClusterMessage> observer) {
-        Replies.answer(observer, cluster::describe);
+        Replies.respond(observer, cluster::describe);
     }
 
     @Override
     public void updateCluster(UpdateClusterRequest message, StreamObserver<UpdateClusterReply> observer) {
-        Replies.answer(observer, () -> cluster.update(message));
+        Replies.respond(observer, () -> cluster.update(message));
     }
 
     @Override
     public void joinToken(JoinTokenRequest message, StreamObserver<JoinTokenReply> observer) {
-        Replies.answer(observer, () -> cluster.joinToken(message));
+        Replies.respond(observer, () -> cluster.joinToken(message));
     }
 
     @Override
     public void unlockKey(UnlockKeyRequest message, StreamObserver<UnlockKeyReply> observer) {
-        Replies.answer(observer, () -> cluster.unlockKey(message));
+        Replies.respond(observer, () -> cluster.unlockKey(message));
     }
 
     @Override
     public void rotateRoot(RotateRootRequest message, StreamObserver<RotateRootReply> observer) {
-        Replies.answer(observer, () -> cluster.rotateRoot(message));
+        Replies.respond(observer, () -> cluster.rotateRoot(message));
     }
 
     @Override
     public void diagnose(DiagnoseRequest message, StreamObserver<DiagnoseReply> observer) {
-        Replies.answer(observer, () -> diagnosis.answer(message.getDepth(), loop));
+        Replies.respond(observer, () -> diagnosis.diagnose(message.getDepth(), loop));
     }
 
     @Override
     public void issueClientCertificate(
             IssueClientCertificateRequest message, StreamObserver<IssueClientCertificateReply> observer) {
-        Replies.answer(observer, () -> clients.issue(message));
+        Replies.respond(observer, () -> clients.issue(message));
     }
 
     @Override
@@ -346,73 +346,73 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
     @Override
     public void updateClientCertificates(
             UpdateClientCertificatesRequest message, StreamObserver<RemoveContentsReply> observer) {
-        Replies.answer(observer, () -> clients.update(message));
+        Replies.respond(observer, () -> clients.update(message));
     }
 
     @Override
     public void listClientCertificates(
             ListClientCertificatesRequest message, StreamObserver<ListClientCertificatesReply> observer) {
-        Replies.answer(observer, clients::list);
+        Replies.respond(observer, clients::list);
     }
 
     @Override
     public void revokeClientCertificates(RemoveContentsRequest message, StreamObserver<RemoveContentsReply> observer) {
-        Replies.answer(observer, () -> clients.revoke(message));
+        Replies.respond(observer, () -> clients.revoke(message));
     }
 
     @Override
     public void createNetwork(CreateNetworkRequest message, StreamObserver<CreateNetworkReply> observer) {
-        Replies.answer(observer, () -> networks.create(message));
+        Replies.respond(observer, () -> networks.create(message));
     }
 
     @Override
     public void listNetworks(ListNetworksRequest message, StreamObserver<ListNetworksReply> observer) {
-        Replies.answer(observer, () -> networks.list(message));
+        Replies.respond(observer, () -> networks.list(message));
     }
 
     @Override
     public void removeNetworks(RemoveContentsRequest message, StreamObserver<RemoveContentsReply> observer) {
-        Replies.answer(observer, () -> networks.remove(message));
+        Replies.respond(observer, () -> networks.remove(message));
     }
 
     @Override
     public void createSecret(CreateContentRequest message, StreamObserver<CreateContentReply> observer) {
-        Replies.answer(observer, () -> contents.create(message, ObjectKind.SECRET));
+        Replies.respond(observer, () -> contents.create(message, ObjectKind.SECRET));
     }
 
     @Override
     public void createConfig(CreateContentRequest message, StreamObserver<CreateContentReply> observer) {
-        Replies.answer(observer, () -> contents.create(message, ObjectKind.CONFIG));
+        Replies.respond(observer, () -> contents.create(message, ObjectKind.CONFIG));
     }
 
     @Override
     public void labelSecret(LabelContentRequest message, StreamObserver<LabelContentReply> observer) {
-        Replies.answer(observer, () -> contents.label(message, ObjectKind.SECRET));
+        Replies.respond(observer, () -> contents.label(message, ObjectKind.SECRET));
     }
 
     @Override
     public void labelConfig(LabelContentRequest message, StreamObserver<LabelContentReply> observer) {
-        Replies.answer(observer, () -> contents.label(message, ObjectKind.CONFIG));
+        Replies.respond(observer, () -> contents.label(message, ObjectKind.CONFIG));
     }
 
     @Override
     public void listSecrets(ListContentsRequest message, StreamObserver<ListContentsReply> observer) {
-        Replies.answer(observer, () -> ContentListings.secrets(visible(), message.getNamesOrIdsList()));
+        Replies.respond(observer, () -> ContentListings.secrets(visible(), message.getNamesOrIdsList()));
     }
 
     @Override
     public void listConfigs(ListContentsRequest message, StreamObserver<ListContentsReply> observer) {
-        Replies.answer(observer, () -> ContentListings.configs(visible(), message.getNamesOrIdsList()));
+        Replies.respond(observer, () -> ContentListings.configs(visible(), message.getNamesOrIdsList()));
     }
 
     @Override
     public void removeSecrets(RemoveContentsRequest message, StreamObserver<RemoveContentsReply> observer) {
-        Replies.answer(observer, () -> contents.remove(message, ObjectKind.SECRET));
+        Replies.respond(observer, () -> contents.remove(message, ObjectKind.SECRET));
     }
 
     @Override
     public void removeConfigs(RemoveContentsRequest message, StreamObserver<RemoveContentsReply> observer) {
-        Replies.answer(observer, () -> contents.remove(message, ObjectKind.CONFIG));
+        Replies.respond(observer, () -> contents.remove(message, ObjectKind.CONFIG));
     }
 
     @Override
@@ -424,7 +424,8 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
 
     @Override
     public void backup(BackupRequest message, StreamObserver<BackupPart> observer) {
-        BackupCall.start(publisher.state(), Forwarding.asked().orElse(self), message.getPassphrase(), observer);
+        BackupCall.start(
+                publisher.state(), Forwarding.originalRecipient().orElse(self), message.getPassphrase(), observer);
     }
 
     private Listings listings() {
@@ -437,7 +438,7 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
 
     /** Long poll for a newer revision, so that a client refreshes its display only when the cluster has changed. */
     private AwaitRevisionReply newerRevision(AwaitRevisionRequest message) throws InterruptedException {
-        var newest = publisher.after(new Revision(message.getKnown()), PollIntervals.NEWS);
+        var newest = publisher.after(new Revision(message.getKnown()), PollIntervals.LONG_POLL);
         return AwaitRevisionReply.newBuilder()
                 .setRevision(newest.state().revision().value())
                 .build();

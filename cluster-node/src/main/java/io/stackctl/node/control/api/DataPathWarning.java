@@ -26,10 +26,10 @@ final class DataPathWarning {
      * Returns empty if all tasks that share a network of the stack run on the same node, as in a single-node cluster.
      */
     static Optional<String> warning(ClusterState state, String stack) {
-        if (state.nodes().size() < 2 || apart(state).isEmpty()) {
+        if (state.nodes().size() < 2 || isolatedNodes(state).isEmpty()) {
             return Optional.empty();
         }
-        var apart = new DataPathWarning(state);
+        var warning = new DataPathWarning(state);
         return StackPhase.find(state, stack, false).stream()
                 .flatMap(found -> StackPhase.services(state, found).stream())
                 .filter(service -> !service.removing())
@@ -37,12 +37,12 @@ final class DataPathWarning {
                 .map(NetworkAttachment::network)
                 .distinct()
                 .sorted()
-                .filter(apart::mayBeSplit)
+                .filter(warning::mayBeSplit)
                 .findFirst()
-                .map(network -> text(network, apart(state)));
+                .map(network -> text(network, isolatedNodes(state)));
     }
 
-    private static List<String> apart(ClusterState state) {
+    private static List<String> isolatedNodes(ClusterState state) {
         return state.nodes()
                 .values()
                 .filter(node -> Endpoints.address(state, node.id()).isEmpty())

@@ -51,7 +51,7 @@ final class DeployCalls {
         var found = volumes.find(stack.services());
         var before = publisher.state();
         var notes = found.notes(before);
-        var deployed = Replies.await(loop.ask(new QuarantineRetry<>(found.with(read.request()), stack.name())));
+        var deployed = Replies.await(loop.submit(new QuarantineRetry<>(found.with(read.request()), stack.name())));
         var reply = DeployReplies.reply(deployed, stack.name(), read.unchecked(), publisher.state());
         return reply.toBuilder()
                 .clearDataLoss()

@@ -61,7 +61,7 @@ public final class Diagnosis {
         this.clock = clock;
     }
 
-    DiagnoseReply answer(int depth, ControlLoop loop) throws InterruptedException {
+    DiagnoseReply diagnose(int depth, ControlLoop loop) throws InterruptedException {
         var now = state.get();
         var reply = DiagnoseReply.newBuilder()
                 .setNodeId(self.value())
@@ -85,14 +85,14 @@ public final class Diagnosis {
     }
 
     private List<OtherManagerMessage> others(ClusterState now, int depth) throws InterruptedException {
-        var asked = new ArrayList<Future<OtherManagerMessage>>();
+        var pending = new ArrayList<Future<OtherManagerMessage>>();
         try (var executor = Executors.newVirtualThreadPerTaskExecutor()) {
-            managers(now).forEach(node -> asked.add(executor.submit(() -> ask(node, name(now, node), depth))));
-            var answers = new ArrayList<OtherManagerMessage>();
-            for (var answer : asked) {
-                answers.add(answer.get());
+            managers(now).forEach(node -> pending.add(executor.submit(() -> query(node, name(now, node), depth))));
+            var responses = new ArrayList<OtherManagerMessage>();
+            for (var response : pending) {
+                responses.add(response.get());
             }
-            return answers;
+            return responses;
         } catch (ExecutionException bug) {
             throw new IllegalStateException("unexpected exception while querying another manager", bug);
         }
@@ -121,7 +121,7 @@ public final class Diagnosis {
      * Queries a manager at depth 0 first, for an accurate clock reading, and then for its own view of the other
      * managers.
      */
-    private OtherManagerMessage ask(NodeId node, String name, int depth) {
+    private OtherManagerMessage query(NodeId node, String name, int depth) {
         var other = OtherManagerMessage.newBuilder().setNodeId(node.value()).setHostname(name);
         var channel = peers.channels().to(node);
         if (channel.isEmpty()) {
@@ -131,9 +131,9 @@ public final class Diagnosis {
         try {
             // The first call may have to connect.
             call(control, 0);
-            other.setAskedAt(Nanos.of(clock.instant()));
+            other.setRequestedAt(Nanos.of(clock.instant()));
             var quick = call(control, 0);
-            other.setAnsweredAt(Nanos.of(clock.instant()));
+            other.setRespondedAt(Nanos.of(clock.instant()));
             var whole = depth > 0 ? call(control, depth) : quick;
             return other.setReply(whole.toBuilder().setNow(quick.getNow())).build();
         } catch (StatusRuntimeException failure) {
@@ -149,13 +149,13 @@ public final class Diagnosis {
     /** Each level must allow for three calls at the level below. */
     private static Duration limit(int depth) {
         return depth == 0
-                ? ClientLimits.DIAGNOSIS_ANSWER
-                : limit(depth - 1).multipliedBy(3).plus(ClientLimits.DIAGNOSIS_ANSWER);
+                ? ClientLimits.DIAGNOSIS_TIMEOUT
+                : limit(depth - 1).multipliedBy(3).plus(ClientLimits.DIAGNOSIS_TIMEOUT);
     }
 
     private static String problem(Status status) {
         if (status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
-            return "no response within " + ClientLimits.DIAGNOSIS_ANSWER.toSeconds() + " s";
+            return "no response within " + ClientLimits.DIAGNOSIS_TIMEOUT.toSeconds() + " s";
         }
         var cause = status.getCause();
         return cause == null || cause.getMessage() == null

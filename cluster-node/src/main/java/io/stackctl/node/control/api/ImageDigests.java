@@ -56,14 +56,14 @@ public final class ImageDigests {
             ImageCatalog.resolve(state, stack.name(), service).ifPresent(pinned -> stored.put(service.name(), pinned));
         }
         var running = running(stack, state, resolve);
-        var asked = resolve == ResolveImageMessage.RESOLVE_IMAGE_NEVER
+        var requested = resolve == ResolveImageMessage.RESOLVE_IMAGE_NEVER
                 ? List.<ServiceSpec>of()
                 : stack.services().stream()
                         .filter(service -> !stored.containsKey(service.name()))
                         .filter(service -> !running.containsKey(service.name()))
-                        .filter(service -> worthAsking(service, state))
+                        .filter(service -> needsLookup(service, state))
                         .toList();
-        var answers = RegistryLookups.of(registry, asked, logins);
+        var lookups = RegistryLookups.of(registry, requested, logins);
         var services = new ArrayList<ServiceSpec>();
         for (var service : stack.services()) {
             if (stored.containsKey(service.name())) {
@@ -72,21 +72,21 @@ public final class ImageDigests {
             }
             services.add(Optional.ofNullable(running.get(service.name()))
                     .map(image -> service.withContainer(service.container().withImage(image)))
-                    .orElseGet(() -> pinned(service, answers, state)));
+                    .orElseGet(() -> pinned(service, lookups, state)));
         }
-        return new Resolved<>(stack.withServices(services), UncheckedImages.of(asked, answers));
+        return new Resolved<>(stack.withServices(services), UncheckedImages.of(requested, lookups));
     }
 
     /** Returns the service with its image pinned to a digest, if the registry provides one. */
     Resolved<ServiceSpec> resolved(ServiceSpec service, ClusterState state, RequestLogins logins) {
-        var asked = worthAsking(service, state) ? List.of(service) : List.<ServiceSpec>of();
-        var answers = RegistryLookups.of(registry, asked, logins);
-        return new Resolved<>(pinned(service, answers, state), UncheckedImages.of(asked, answers));
+        var requested = needsLookup(service, state) ? List.of(service) : List.<ServiceSpec>of();
+        var lookups = RegistryLookups.of(registry, requested, logins);
+        return new Resolved<>(pinned(service, lookups, state), UncheckedImages.of(requested, lookups));
     }
 
-    private static ServiceSpec pinned(ServiceSpec service, RegistryLookups answers, ClusterState state) {
+    private static ServiceSpec pinned(ServiceSpec service, RegistryLookups lookups, ClusterState state) {
         var container = service.container();
-        var found = answers.found().get(container.image());
+        var found = lookups.found().get(container.image());
         if (found == null || container.pull() == PullPolicy.NEVER) {
             return service;
         }
@@ -99,7 +99,7 @@ public final class ImageDigests {
     }
 
     /** An image that the compose file already pins needs no digest, but is looked up once to learn its platforms. */
-    private static boolean worthAsking(ServiceSpec service, ClusterState state) {
+    private static boolean needsLookup(ServiceSpec service, ClusterState state) {
         var container = service.container();
         return pinnable(service)
                 || (container.pull() != PullPolicy.NEVER

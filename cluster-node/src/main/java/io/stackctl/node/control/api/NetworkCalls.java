@@ -34,8 +34,8 @@ final class NetworkCalls {
             throws StatusException, DecodeException, InterruptedException {
         var spec = NetworkSpecCodec.fromMessage(message.getSpec());
         var request = new NetworkRequests.Create(new RequestId(message.getRequestId()), spec);
-        var made = parts.ask(request, message.getPartOfStack());
-        var id = made.or(() -> Lookup.network(publisher.state(), spec.name())
+        var created = parts.submit(request, message.getPartOfStack());
+        var id = created.or(() -> Lookup.network(publisher.state(), spec.name())
                 .map(network -> network.id().value()));
         var reply = CreateNetworkReply.newBuilder().setId(id.orElse(""));
         reply.addAllWarnings(NetworkPlans.warnings(publisher.state(), spec));
@@ -52,6 +52,6 @@ final class NetworkCalls {
                 new RequestId(message.getRequestId()),
                 message.getNamesOrIdsList(),
                 !message.getPartOfStack().isEmpty());
-        return ServiceMessages.reply(Replies.await(loop.ask(request)));
+        return ServiceMessages.reply(Replies.await(loop.submit(request)));
     }
 }

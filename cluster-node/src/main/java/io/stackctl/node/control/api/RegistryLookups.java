@@ -27,7 +27,8 @@ import java.util.concurrent.TimeoutException;
  */
 record RegistryLookups(SortedMap<String, RegistryImage> found, SortedMap<String, String> refused) {
     /** Registry lookups have their own timeout; this one covers an engine that ignores it. */
-    private static final long WAIT_NANOS = RegistryLimits.ANSWER.plusSeconds(1).toNanos();
+    private static final long WAIT_NANOS =
+            RegistryLimits.RESPONSE_TIMEOUT.plusSeconds(1).toNanos();
 
     RegistryLookups {
         found = Immutable.sorted((Map<String, RegistryImage>) found);
@@ -39,25 +40,25 @@ record RegistryLookups(SortedMap<String, RegistryImage> found, SortedMap<String,
      * found.
      */
     static RegistryLookups of(Registry registry, Collection<ServiceSpec> services, RequestLogins logins) {
-        var questions = new TreeMap<String, Optional<RegistryLogin>>();
+        var queries = new TreeMap<String, Optional<RegistryLogin>>();
         for (var service : services) {
-            questions.merge(service.container().image(), logins.find(service), (first, next) -> first.or(() -> next));
+            queries.merge(service.container().image(), logins.find(service), (first, next) -> first.or(() -> next));
         }
         var found = new TreeMap<String, RegistryImage>();
         var refused = new TreeMap<String, String>();
         try (var executor = Executors.newVirtualThreadPerTaskExecutor()) {
-            var asked = new TreeMap<String, Future<Optional<RegistryImage>>>();
-            questions.forEach((image, login) -> {
-                Callable<Optional<RegistryImage>> question = () -> registry.lookUp(image, login);
-                asked.put(image, executor.submit(question));
+            var pending = new TreeMap<String, Future<Optional<RegistryImage>>>();
+            queries.forEach((image, login) -> {
+                Callable<Optional<RegistryImage>> lookup = () -> registry.lookUp(image, login);
+                pending.put(image, executor.submit(lookup));
             });
             long end = System.nanoTime() + WAIT_NANOS;
-            asked.forEach((image, answer) -> {
+            pending.forEach((image, response) -> {
                 try {
-                    await(answer, end - System.nanoTime()).ifPresent(there -> found.put(image, there));
+                    await(response, end - System.nanoTime()).ifPresent(there -> found.put(image, there));
                 } catch (RuntimeFailure failure) {
                     boolean known =
-                            questions.getOrDefault(image, Optional.empty()).isPresent();
+                            queries.getOrDefault(image, Optional.empty()).isPresent();
                     refused.put(image, reason(image, failure, known));
                 }
             });
@@ -67,18 +68,18 @@ record RegistryLookups(SortedMap<String, RegistryImage> found, SortedMap<String,
     }
 
     private static String reason(String image, RuntimeFailure failure, boolean known) {
-        return RegistryAccess.words(failure) + "; "
+        return RegistryAccess.safeMessage(failure) + "; "
                 + (failure.kind() == RuntimeFailure.Kind.LOGIN
                         ? RegistryAccess.remedy(image, known)
                         : "cannot check for a newer image");
     }
 
-    private static Optional<RegistryImage> await(Future<Optional<RegistryImage>> answer, long nanos)
+    private static Optional<RegistryImage> await(Future<Optional<RegistryImage>> response, long nanos)
             throws RuntimeFailure {
         try {
-            return answer.get(Math.max(0, nanos), TimeUnit.NANOSECONDS);
+            return response.get(Math.max(0, nanos), TimeUnit.NANOSECONDS);
         } catch (TimeoutException _) {
-            answer.cancel(true);
+            response.cancel(true);
             throw new RuntimeFailure(RuntimeFailure.Kind.BROKEN, "the engine did not respond in time");
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

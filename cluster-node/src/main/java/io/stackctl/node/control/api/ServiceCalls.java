@@ -47,7 +47,7 @@ final class ServiceCalls {
         var taken = ports.check(read.request().id(), List.of(read.request().spec()));
         var found = volumes.find(List.of(read.request().spec()));
         var notes = found.notes(publisher.state());
-        var done = parts.ask(found.with(read.request()), message.getPartOfStack());
+        var done = parts.submit(found.with(read.request()), message.getPartOfStack());
         var again = Lookup.service(publisher.state(), read.request().spec().name());
         return ServiceMessages.reply(done, again, read.unchecked()).toBuilder()
                 .addAllWarnings(taken)
@@ -60,7 +60,7 @@ final class ServiceCalls {
         var taken = ports.check(read.request().id(), List.of(read.request().spec()));
         var found = volumes.find(List.of(read.request().spec()));
         var notes = found.notes(publisher.state());
-        var done = parts.ask(found.with(read.request()), message.getPartOfStack());
+        var done = parts.submit(found.with(read.request()), message.getPartOfStack());
         var again = Lookup.service(publisher.state(), message.getServiceId());
         return ServiceMessages.reply(done, again, read.unchecked()).toBuilder()
                 .addAllWarnings(taken)
@@ -69,7 +69,7 @@ final class ServiceCalls {
     }
 
     ServiceReply rollback(RollbackServiceRequest message) throws StatusException, InterruptedException {
-        var done = Replies.await(loop.ask(ServiceMessages.read(message)));
+        var done = Replies.await(loop.submit(ServiceMessages.read(message)));
         var again = Lookup.service(publisher.state(), message.getNameOrId());
         return ServiceMessages.reply(done, again, UncheckedImages.NONE);
     }

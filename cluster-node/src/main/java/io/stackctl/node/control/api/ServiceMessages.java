@@ -18,7 +18,7 @@ import io.stackctl.wire.proto.CreateServiceRequest;
 import io.stackctl.wire.proto.RemoveContentsReply;
 import io.stackctl.wire.proto.RemovedContentMessage;
 import io.stackctl.wire.proto.RollbackServiceRequest;
-import io.stackctl.wire.proto.ServiceConductMessage;
+import io.stackctl.wire.proto.ServiceOptionsMessage;
 import io.stackctl.wire.proto.ServiceReply;
 import io.stackctl.wire.proto.ServiceSpecMessage;
 import io.stackctl.wire.proto.UpdateServiceRequest;
@@ -39,12 +39,12 @@ final class ServiceMessages {
     static Read<ServiceRequests.Create> read(CreateServiceRequest message, ClusterState state, ImageDigests digests)
             throws DecodeException {
         var logins =
-                RequestLogins.of(state, Pairs.fromMessages(message.getConduct().getRegistryAuthList()));
-        var resolved = resolved(message.getSpec(), message.getConduct(), state, digests, logins);
+                RequestLogins.of(state, Pairs.fromMessages(message.getOptions().getRegistryAuthList()));
+        var resolved = resolved(message.getSpec(), message.getOptions(), state, digests, logins);
         var request = new ServiceRequests.Create(
                 new RequestId(message.getRequestId()),
                 resolved.spec(),
-                message.getConduct().getAllowPending(),
+                message.getOptions().getAllowPending(),
                 logins.sealed(List.of(resolved.spec())));
         return new Read<>(request, resolved.unchecked());
     }
@@ -52,16 +52,16 @@ final class ServiceMessages {
     static Read<ServiceRequests.Update> read(UpdateServiceRequest message, ClusterState state, ImageDigests digests)
             throws DecodeException {
         var logins =
-                RequestLogins.of(state, Pairs.fromMessages(message.getConduct().getRegistryAuthList()));
-        var resolved = resolved(message.getSpec(), message.getConduct(), state, digests, logins);
+                RequestLogins.of(state, Pairs.fromMessages(message.getOptions().getRegistryAuthList()));
+        var resolved = resolved(message.getSpec(), message.getOptions(), state, digests, logins);
         var request = new ServiceRequests.Update(
                 new RequestId(message.getRequestId()),
                 new ServiceId(message.getServiceId()),
                 new SpecVersion(message.getVersion()),
                 resolved.spec(),
-                message.getConduct().getStart(),
-                message.getConduct().getRecordUnchanged(),
-                message.getConduct().getAllowPending(),
+                message.getOptions().getStart(),
+                message.getOptions().getRecordUnchanged(),
+                message.getOptions().getAllowPending(),
                 logins.sealed(List.of(resolved.spec())));
         return new Read<>(request, resolved.unchecked());
     }
@@ -72,7 +72,7 @@ final class ServiceMessages {
 
     private static ImageDigests.Resolved<ServiceSpec> resolved(
             ServiceSpecMessage message,
-            ServiceConductMessage conduct,
+            ServiceOptionsMessage options,
             ClusterState state,
             ImageDigests digests,
             RequestLogins logins)
@@ -88,11 +88,11 @@ final class ServiceMessages {
                 .filter(live -> live.container().image().equals(spec.container().image()))
                 .isPresent();
         var stored =
-                kept && !conduct.getResolveImage() ? Optional.<ServiceSpec>empty() : ImageCatalog.resolve(state, spec);
+                kept && !options.getResolveImage() ? Optional.<ServiceSpec>empty() : ImageCatalog.resolve(state, spec);
         if (stored.isPresent()) {
             return new ImageDigests.Resolved<>(stored.get(), UncheckedImages.NONE);
         }
-        return conduct.getResolveImage()
+        return options.getResolveImage()
                 ? digests.resolved(spec, state, logins)
                 : new ImageDigests.Resolved<>(spec, UncheckedImages.NONE);
     }

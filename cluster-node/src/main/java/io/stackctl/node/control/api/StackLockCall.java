@@ -43,7 +43,7 @@ final class StackLockCall implements Runnable {
     @Override
     public void run() {
         try {
-            follow();
+            streamStatus();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
@@ -52,23 +52,23 @@ final class StackLockCall implements Runnable {
         }
     }
 
-    private void follow() throws InterruptedException {
-        Optional<StackLocks.ClaimStatus> told = Optional.empty();
+    private void streamStatus() throws InterruptedException {
+        Optional<StackLocks.ClaimStatus> reported = Optional.empty();
         while (!outbox.over()) {
-            var now = locks.standing(claim);
+            var now = locks.status(claim);
             if (now instanceof StackLocks.ClaimStatus.Over) {
                 return;
             }
-            if (!told.equals(Optional.of(now)) && !outbox.send(reply(now), Limits.SEND_WAIT)) {
+            if (!reported.equals(Optional.of(now)) && !outbox.send(reply(now), Limits.SEND_WAIT)) {
                 return;
             }
-            told = Optional.of(now);
+            reported = Optional.of(now);
             locks.await(claim, now, Limits.HEARTBEAT);
         }
     }
 
-    private LockStacksReply reply(StackLocks.ClaimStatus standing) {
-        return switch (standing) {
+    private LockStacksReply reply(StackLocks.ClaimStatus status) {
+        return switch (status) {
             case StackLocks.ClaimStatus.Waits(var holder) ->
                 LockStacksReply.newBuilder().setWaitsFor(holder.toMessage()).build();
             case StackLocks.ClaimStatus.Granted(), StackLocks.ClaimStatus.Over() ->

@@ -118,14 +118,16 @@ public final class StackLocks {
         return same;
     }
 
-    ClaimStatus standing(Claim claim) {
+    ClaimStatus status(Claim claim) {
         mutex.lock();
         try {
             forgetOtherTerms();
             if (!claim.equals(claims.get(claim.token()))) {
                 return new ClaimStatus.Over();
             }
-            return inTheWay(claim).<ClaimStatus>map(ClaimStatus.Waits::new).orElseGet(ClaimStatus.Granted::new);
+            return blockingHolder(claim)
+                    .<ClaimStatus>map(ClaimStatus.Waits::new)
+                    .orElseGet(ClaimStatus.Granted::new);
         } finally {
             mutex.unlock();
         }
@@ -136,7 +138,7 @@ public final class StackLocks {
         long left = limit.toNanos();
         mutex.lockInterruptibly();
         try {
-            while (left > 0 && standing(claim).equals(seen)) {
+            while (left > 0 && status(claim).equals(seen)) {
                 left = changed.awaitNanos(Math.min(left, TimeUnit.MINUTES.toNanos(1)));
             }
         } finally {
@@ -174,11 +176,11 @@ public final class StackLocks {
             var own = Optional.ofNullable(claims.get(token));
             if (own.isPresent()
                     && own.get().stacks().containsAll(stacks)
-                    && inTheWay(own.get()).isEmpty()) {
+                    && blockingHolder(own.get()).isEmpty()) {
                 return () -> {};
             }
             var momentary = new Claim(UUID.randomUUID().toString(), ++calls, stacks, who, what, clock.instant());
-            var holder = inTheWay(momentary);
+            var holder = blockingHolder(momentary);
             if (holder.isPresent()) {
                 throw Replies.refused(
                         Refusal.of(Refusal.Kind.LOCKED, holder.get().toString()));
@@ -193,7 +195,7 @@ public final class StackLocks {
     /**
      * Finds the first earlier claim that shares a stack with this claim. A claim that is not queued counts as the last.
      */
-    private Optional<LockHolder> inTheWay(Claim claim) {
+    private Optional<LockHolder> blockingHolder(Claim claim) {
         for (var earlier : claims.values()) {
             if (earlier.token().equals(claim.token())) {
                 return Optional.empty();
@@ -218,7 +220,7 @@ public final class StackLocks {
     }
 
     private void grant(Claim claim) {
-        if (!granted.containsKey(claim.token()) && inTheWay(claim).isEmpty()) {
+        if (!granted.containsKey(claim.token()) && blockingHolder(claim).isEmpty()) {
             granted.put(claim.token(), clock.instant());
         }
     }

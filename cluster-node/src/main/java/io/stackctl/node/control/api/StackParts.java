@@ -28,18 +28,18 @@ final class StackParts {
      *
      * @param stack the object's stack; empty for a standalone object
      */
-    <T> T ask(Request<T> request, String stack) throws StatusException, InterruptedException {
-        return stack.isEmpty() ? Replies.await(loop.ask(request)) : ask(new PartOfStack<>(request, stack, false));
+    <T> T submit(Request<T> request, String stack) throws StatusException, InterruptedException {
+        return stack.isEmpty() ? Replies.await(loop.submit(request)) : submit(new PartOfStack<>(request, stack, false));
     }
 
-    /** Like {@link #ask}, for a request that removes the object. */
+    /** Like {@link #submit}, for a request that removes the object. */
     <T> T remove(Request<T> request, String stack) throws StatusException, InterruptedException {
-        return stack.isEmpty() ? Replies.await(loop.ask(request)) : ask(new PartOfStack<>(request, stack, true));
+        return stack.isEmpty() ? Replies.await(loop.submit(request)) : submit(new PartOfStack<>(request, stack, true));
     }
 
-    private <T> T ask(PartOfStack<T> part) throws StatusException, InterruptedException {
+    private <T> T submit(PartOfStack<T> part) throws StatusException, InterruptedException {
         try (var _ = lock.take(part.id().value(), part.stack())) {
-            return Replies.await(loop.ask(part));
+            return Replies.await(loop.submit(part));
         }
     }
 }

@@ -21,11 +21,11 @@ record UncheckedImages(List<String> services, List<String> warnings) {
         warnings = List.copyOf(warnings);
     }
 
-    static UncheckedImages of(List<ServiceSpec> asked, RegistryLookups answers) {
+    static UncheckedImages of(List<ServiceSpec> requested, RegistryLookups lookups) {
         var services = new ArrayList<String>();
         var warnings = new ArrayList<String>();
-        answers.refused().forEach((image, reason) -> {
-            var names = asked.stream()
+        lookups.refused().forEach((image, reason) -> {
+            var names = requested.stream()
                     .filter(service -> service.container().image().equals(image) && ImageDigests.pinnable(service))
                     .map(ServiceSpec::name)
                     .toList();

@@ -43,7 +43,7 @@ public final class ContainedNodeStates {
     /** Computes the desired node states from scratch. Returns empty after a bug that belongs to no workload. */
     public Optional<Pictures> of(ClusterState state) {
         general = Optional.empty();
-        var pictures = Bug.attempt(
+        var nodeStates = Bug.attempt(
                 () -> {
                     var complete = guarded(guard -> Pictures.of(state, guard));
                     omitted = new TreeMap<>();
@@ -51,7 +51,7 @@ public final class ContainedNodeStates {
                 },
                 bug -> isolate(state, bug));
         reportFailing(state);
-        return pictures;
+        return nodeStates;
     }
 
     /** Like {@link #of}, incrementally. */
@@ -61,9 +61,9 @@ public final class ContainedNodeStates {
         }
         return Bug.attempt(
                 () -> {
-                    var pictures = guarded(guard -> before.next(after, withRetries(after, changes), guard));
+                    var nodeStates = guarded(guard -> before.next(after, withRetries(after, changes), guard));
                     reportFailing(after);
-                    return Optional.of(pictures);
+                    return Optional.of(nodeStates);
                 },
                 bug -> {
                     quarantines.record(Activity.PUBLISH, "incremental update", bug);
@@ -93,7 +93,8 @@ public final class ContainedNodeStates {
                             skipped -> Bug.in(() -> without(state, skipped));
                     if (omitted.isEmpty()
                             || trial.apply(new TreeSet<>(omitted.keySet())).isPresent()) {
-                        omitted = Culprits.among(Workload.all(state), new TreeSet<>(), Activity.PUBLISH, trial::apply);
+                        omitted = FailingWorkloads.among(
+                                Workload.all(state), new TreeSet<>(), Activity.PUBLISH, trial::apply);
                     }
                     return Optional.of(without(state, new TreeSet<>(omitted.keySet())));
                 },
@@ -122,7 +123,7 @@ public final class ContainedNodeStates {
 
     private Pictures guarded(Function<ViewGuard, Pictures> work) {
         var failed = new TreeMap<ServiceId, Bug>();
-        var pictures = work.apply(new ViewGuard() {
+        var nodeStates = work.apply(new ViewGuard() {
             @Override
             public <T> T attempt(ServiceId service, BooleanSupplier needed, Supplier<T> part, Supplier<T> fallback) {
                 return Bug.attempt(part, bug -> {
@@ -136,6 +137,6 @@ public final class ContainedNodeStates {
             }
         });
         failing = failed;
-        return pictures;
+        return nodeStates;
     }
 }

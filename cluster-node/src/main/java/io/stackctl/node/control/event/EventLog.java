@@ -91,7 +91,7 @@ public final class EventLog implements Store.Listener {
      * Returns the sequence number of the first event after the given position. For revision 0, that is the oldest
      * retained event.
      */
-    long behind(long revision, int ordinal) {
+    long firstAfter(long revision, int ordinal) {
         lock.lock();
         try {
             int low = 0;

@@ -39,7 +39,8 @@ public final class EventService extends EventsGrpc.EventsImplBase {
 
     private void serve(WatchEventsRequest request, Outbox<EventMessage> client, Grant grant) {
         try {
-            long number = request.getNews() ? log.end() : log.behind(request.getRevision(), request.getOrdinal());
+            long number =
+                    request.getOnlyNew() ? log.end() : log.firstAfter(request.getRevision(), request.getOrdinal());
             long end = request.getFollow() ? Long.MAX_VALUE : log.end();
             while (!client.over() && number < end && !isOver(request)) {
                 var part = log.read(number, request.getFollow() ? wait(request) : Duration.ZERO);

@@ -148,14 +148,14 @@ public final class CommandService extends CommandsGrpc.CommandsImplBase {
          * also works while the cluster cannot commit.
          */
         private Task note(Task task, ExecStart start) throws InterruptedException {
-            if (!start.hasLook()) {
+            if (!start.hasStatPath()) {
                 var use = switch (start.getUseCase()) {
                     case ATTACH -> "attach";
                     case TAKE, PUT -> "copy";
-                    case USE_NOT_SET, LOOK, WATCH, VOLUME -> "exec";
+                    case USE_NOT_SET, STAT_PATH, WATCH, VOLUME -> "exec";
                 };
                 LOG.info("{}: {} in task {}", who, use, task.id());
-                var _ = loop.ask(new RecordTaskAccess(new RequestId(id), task.key(), use, "by " + who));
+                var _ = loop.submit(new RecordTaskAccess(new RequestId(id), task.key(), use, "by " + who));
             }
             return task;
         }
@@ -227,7 +227,7 @@ public final class CommandService extends CommandsGrpc.CommandsImplBase {
         long end = System.nanoTime() + ExecLimits.NODE_WAIT.toNanos();
         var session = agents.session(node);
         while (up && session.isEmpty() && System.nanoTime() - end < 0) {
-            TimeUnit.NANOSECONDS.sleep(ExecLimits.NODE_LOOK.toNanos());
+            TimeUnit.NANOSECONDS.sleep(ExecLimits.NODE_POLL.toNanos());
             session = agents.session(node);
         }
         return session;

@@ -8,7 +8,7 @@ final class ExecLimits {
     static final Duration NODE_WAIT = Duration.ofSeconds(10);
 
     /** How often a manager checks whether a node has connected. */
-    static final Duration NODE_LOOK = Duration.ofMillis(100);
+    static final Duration NODE_POLL = Duration.ofMillis(100);
 
     /** Maximum concurrent commands across all clients. Each command holds two streams. */
     static final int COMMANDS = 512;

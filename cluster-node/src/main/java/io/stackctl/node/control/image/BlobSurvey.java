@@ -54,11 +54,11 @@ record BlobSurvey(Managers managers, ReplicaService own) {
     }
 
     /** Returns this manager's disk first, followed by those of the managers that responded. */
-    List<Disk> ask(List<String> digests, Purpose purpose) throws StatusException, InterruptedException {
+    List<Disk> query(List<String> digests, Purpose purpose) throws StatusException, InterruptedException {
         var request = request(digests, purpose);
-        var asked = send(request);
+        var pending = send(request);
         var disks = new ArrayList<>(List.of(Disk.of(managers.self(), own.survey(request))));
-        for (var reply : asked.entrySet()) {
+        for (var reply : pending.entrySet()) {
             try {
                 disks.add(Disk.of(reply.getKey(), reply.getValue().get()));
             } catch (ExecutionException _) {
@@ -100,15 +100,15 @@ record BlobSurvey(Managers managers, ReplicaService own) {
     }
 
     private Map<NodeId, Future<SurveyBlobsReply>> send(SurveyBlobsRequest request) {
-        var asked = new LinkedHashMap<NodeId, Future<SurveyBlobsReply>>();
+        var pending = new LinkedHashMap<NodeId, Future<SurveyBlobsReply>>();
         for (NodeId manager : managers.responding()) {
             managers.channel(manager)
-                    .ifPresent(channel -> asked.put(
+                    .ifPresent(channel -> pending.put(
                             manager,
                             ImageReplicasGrpc.newFutureStub(channel)
                                     .withDeadlineAfter(ImageLimits.SURVEY.toNanos(), TimeUnit.NANOSECONDS)
                                     .surveyBlobs(request)));
         }
-        return asked;
+        return pending;
     }
 }

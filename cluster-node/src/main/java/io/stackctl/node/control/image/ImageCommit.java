@@ -38,7 +38,7 @@ record ImageCommit(BlobStore store, BlobSurvey survey, ControlLoop loop) {
                 .distinct()
                 .toList();
         BlobErrors.requireDigests(digests);
-        var disks = survey.ask(digests, BlobSurvey.Purpose.REPLICATE);
+        var disks = survey.query(digests, BlobSurvey.Purpose.REPLICATE);
         var missing = BlobSurvey.missing(disks, digests);
         if (!missing.isEmpty()) {
             return CommitImageReply.newBuilder().addAllMissing(missing).build();
@@ -92,7 +92,7 @@ record ImageCommit(BlobStore store, BlobSurvey survey, ControlLoop loop) {
                         blob(config.digest(), own),
                         config.layers().stream().map(layer -> blob(layer, own)).toList()))
                 .toList();
-        var _ = Replies.await(loop.ask(new ImageRequests.Add(
+        var _ = Replies.await(loop.submit(new ImageRequests.Add(
                 new RequestId(request.getRequestId()),
                 request.getStack(),
                 StoredReference.normalize(request.getName()),

@@ -46,7 +46,7 @@ final class ImageListing {
 
         var copies = new HashMap<String, Integer>();
         for (var batch : BlobSurvey.batches(state)) {
-            for (var disk : survey.ask(batch, BlobSurvey.Purpose.LIST)) {
+            for (var disk : survey.query(batch, BlobSurvey.Purpose.LIST)) {
                 disk.sizes().keySet().forEach(digest -> copies.merge(digest, 1, Integer::sum));
             }
         }

@@ -60,7 +60,7 @@ final class ImageMaintenance implements Runnable {
                     && !loop.inSafeMode()
                     && !ImageCatalog.collect(state, InstantSource.system().instant())
                             .isEmpty()) {
-                var _ = Replies.await(loop.ask(new ImageRequests.Collect(
+                var _ = Replies.await(loop.submit(new ImageRequests.Collect(
                         new RequestId(UUID.randomUUID().toString()))));
             }
             if (!state.images().equals(checked) || System.nanoTime() - nextCheck >= 0) {

@@ -46,8 +46,8 @@ final class ImageRequests {
         }
 
         @Override
-        public Revision again(Answered answered) {
-            return answered.revision();
+        public Revision again(Answered result) {
+            return result.revision();
         }
     }
 
@@ -111,8 +111,8 @@ final class ImageRequests {
         }
 
         @Override
-        public Revision again(Answered answered) {
-            return answered.revision();
+        public Revision again(Answered result) {
+            return result.revision();
         }
     }
 
@@ -129,8 +129,8 @@ final class ImageRequests {
         }
 
         @Override
-        public Revision again(Answered answered) {
-            return answered.revision();
+        public Revision again(Answered result) {
+            return result.revision();
         }
     }
 

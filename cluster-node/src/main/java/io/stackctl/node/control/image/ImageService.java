@@ -52,13 +52,13 @@ final class ImageService extends ImagesGrpc.ImagesImplBase {
 
     @Override
     public void findBlobs(FindBlobsRequest request, StreamObserver<FindBlobsReply> observer) {
-        Replies.answer(observer, () -> {
+        Replies.respond(observer, () -> {
             requireSupport(state());
             var digests = request.getDigestsList();
             BlobErrors.requireDigests(digests);
             var reply = FindBlobsReply.newBuilder();
             try {
-                for (var digest : BlobSurvey.missing(survey.ask(digests, BlobSurvey.Purpose.HOLD), digests)) {
+                for (var digest : BlobSurvey.missing(survey.query(digests, BlobSurvey.Purpose.HOLD), digests)) {
                     reply.addMissing(BlobMessage.newBuilder().setDigest(digest).setSize(store.partialSize(digest)));
                 }
             } catch (IOException failure) {
@@ -75,7 +75,7 @@ final class ImageService extends ImagesGrpc.ImagesImplBase {
 
     @Override
     public void commitImage(CommitImageRequest request, StreamObserver<CommitImageReply> observer) {
-        Replies.answer(observer, () -> {
+        Replies.respond(observer, () -> {
             requireSupport(state());
             return new ImageCommit(store, survey, loop).attempt(request);
         });
@@ -83,16 +83,16 @@ final class ImageService extends ImagesGrpc.ImagesImplBase {
 
     @Override
     public void listImages(ListImagesRequest request, StreamObserver<ListImagesReply> observer) {
-        Replies.answer(observer, () -> ImageListing.of(Principal.current().visible(state()), survey));
+        Replies.respond(observer, () -> ImageListing.of(Principal.current().visible(state()), survey));
     }
 
     @Override
     public void removeImage(RemoveImageRequest request, StreamObserver<RemoveImageReply> observer) {
-        Replies.answer(observer, () -> {
+        Replies.respond(observer, () -> {
             if (request.getImage().length() > 2 * ImageLimits.NAME_LENGTH) {
                 throw BlobErrors.invalid("the image name is too long");
             }
-            var _ = Replies.await(loop.ask(new ImageRequests.Remove(
+            var _ = Replies.await(loop.submit(new ImageRequests.Remove(
                     new RequestId(request.getRequestId()),
                     request.getStack(),
                     request.getImage(),

@@ -37,7 +37,7 @@ record Managers(Peers peers, Supplier<ClusterState> state) {
 
     /** The other managers that have recently responded to this leader. */
     List<NodeId> responding() {
-        return others(nodes(Quorum::answering).stream());
+        return others(nodes(Quorum::responsiveVoters).stream());
     }
 
     /** The other managers, with the leader first, because uploads arrive there. */

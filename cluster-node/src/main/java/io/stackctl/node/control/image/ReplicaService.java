@@ -29,7 +29,7 @@ final class ReplicaService extends ImageReplicasGrpc.ImageReplicasImplBase {
 
     @Override
     public void surveyBlobs(SurveyBlobsRequest request, StreamObserver<SurveyBlobsReply> observer) {
-        Replies.answer(observer, () -> survey(request));
+        Replies.respond(observer, () -> survey(request));
     }
 
     SurveyBlobsReply survey(SurveyBlobsRequest request) throws StatusException, InterruptedException {

@@ -13,7 +13,7 @@ record SoleCopies(BlobSurvey survey) {
             return;
         }
         for (var batch : BlobSurvey.batches(survey.managers().state().get())) {
-            var disks = survey.ask(batch, BlobSurvey.Purpose.LIST);
+            var disks = survey.query(batch, BlobSurvey.Purpose.LIST);
             var others = disks.stream()
                     .filter(disk -> !disk.manager().equals(demoted))
                     .toList();

@@ -44,7 +44,7 @@ final class SourceService extends ImageSourceGrpc.ImageSourceImplBase {
 
     @Override
     public void describeImage(NodeImageRequest request, StreamObserver<ImageVariantMessage> observer) {
-        Replies.answer(observer, () -> ImageCodec.toMessage(variant(Caller.current(), request)));
+        Replies.respond(observer, () -> ImageCodec.toMessage(variant(Caller.current(), request)));
     }
 
     @Override
@@ -63,7 +63,7 @@ final class SourceService extends ImageSourceGrpc.ImageSourceImplBase {
 
     @Override
     public void findUnusedImages(ImageNamesMessage request, StreamObserver<ImageNamesMessage> observer) {
-        Replies.answer(observer, () -> {
+        Replies.respond(observer, () -> {
             var used = ImageCatalog.users(fresh.await()).keySet().stream()
                     .map(StoredReference::inEngine)
                     .collect(Collectors.toSet());
@@ -77,7 +77,7 @@ final class SourceService extends ImageSourceGrpc.ImageSourceImplBase {
 
     @Override
     public void listUsedImages(ImageNamesMessage request, StreamObserver<ImageNamesMessage> observer) {
-        Replies.answer(
+        Replies.respond(
                 observer,
                 () -> ImageNamesMessage.newBuilder()
                         .addAllNames(RetainedImages.in(fresh.await(), Set.copyOf(request.getNamesList())))
@@ -97,7 +97,7 @@ final class SourceService extends ImageSourceGrpc.ImageSourceImplBase {
         if (refusal.isPresent()) {
             throw Status.FAILED_PRECONDITION.withDescription(refusal.get()).asException();
         }
-        var disks = survey.ask(List.of(digest), BlobSurvey.Purpose.LIST);
+        var disks = survey.query(List.of(digest), BlobSurvey.Purpose.LIST);
         if (!BlobSurvey.missing(disks, List.of(digest)).isEmpty()) {
             if (disks.size() >= survey.managers().count()) {
                 throw Replies.notFound("no manager has its layers, which backups do not include; upload it again"

@@ -43,19 +43,19 @@ public final class ElectedLeader implements Forwarding.Leaders {
             if (now.equals(Optional.of(self)) || System.nanoTime() > end) {
                 return Optional.empty();
             }
-            var way = now.flatMap(channels::to);
-            if (way.isPresent()) {
-                return way.map(channel -> channel);
+            var found = now.flatMap(channels::to);
+            if (found.isPresent()) {
+                return found.map(channel -> channel);
             }
             pause.take();
         }
     }
 
     @Override
-    public boolean moved(Channel way) {
+    public boolean moved(Channel channel) {
         return leader.get()
-                .map(now ->
-                        now.equals(self) || channels.to(now).filter(way::equals).isEmpty())
+                .map(now -> now.equals(self)
+                        || channels.to(now).filter(channel::equals).isEmpty())
                 .orElse(false);
     }
 }

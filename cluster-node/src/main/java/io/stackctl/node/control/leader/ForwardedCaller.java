@@ -57,14 +57,14 @@ public final class ForwardedCaller {
         if (named == null) {
             return by;
         }
-        var words = named.split(" ", -1);
-        if (words.length != 3) {
+        var fields = named.split(" ", -1);
+        if (fields.length != 3) {
             throw refused("the forwarding manager did not identify the caller");
         }
-        return switch (words[0]) {
-            case NODE -> checked(new Caller.Member(new NodeId(words[1]), Node.Role.MANAGER, words[2]));
-            case CLIENT -> client(new ClientId(words[1]), words[2]);
-            default -> throw refused("the forwarding manager sent an unknown caller type: " + words[0]);
+        return switch (fields[0]) {
+            case NODE -> checked(new Caller.Member(new NodeId(fields[1]), Node.Role.MANAGER, fields[2]));
+            case CLIENT -> client(new ClientId(fields[1]), fields[2]);
+            default -> throw refused("the forwarding manager sent an unknown caller type: " + fields[0]);
         };
     }
 

@@ -31,13 +31,13 @@ public final class Forwarding implements ServerInterceptor {
     private static final Metadata.Key<String> FORWARDED =
             Metadata.Key.of("stackctl-forwarded-by", Metadata.ASCII_STRING_MARSHALLER);
 
-    private static final Context.Key<NodeId> ASKED = Context.key("asked");
+    private static final Context.Key<NodeId> ORIGINAL_RECIPIENT = Context.key("asked");
 
     /** How often to check that the target of a forwarded call is still the leader. */
     private static final Duration LEADER_WATCH = Duration.ofMillis(250);
 
     private final NodeId self;
-    private final BooleanSupplier leads;
+    private final BooleanSupplier isLeader;
     private final Leaders leaders;
     private final Optional<ReadRouter> reads;
     private final ForwardedCaller callers;
@@ -51,7 +51,7 @@ public final class Forwarding implements ServerInterceptor {
         Optional<Channel> await() throws InterruptedException;
 
         /** Whether the leader is known to be a different manager than the one that the channel connects to. */
-        default boolean moved(Channel way) {
+        default boolean moved(Channel channel) {
             return false;
         }
     }
@@ -62,36 +62,40 @@ public final class Forwarding implements ServerInterceptor {
      * @param reads the calls that this manager serves locally; empty for none
      */
     public Forwarding(
-            NodeId self, BooleanSupplier leads, Leaders leaders, Optional<ReadRouter> reads, ForwardedCaller callers) {
+            NodeId self,
+            BooleanSupplier isLeader,
+            Leaders leaders,
+            Optional<ReadRouter> reads,
+            ForwardedCaller callers) {
         this.callers = callers;
         this.self = self;
-        this.leads = leads;
+        this.isLeader = isLeader;
         this.leaders = leaders;
         this.reads = reads;
     }
 
     /** Returns the node that originally received the current call, which may differ from the node that handles it. */
-    public static Optional<NodeId> asked() {
-        return Optional.ofNullable(ASKED.get());
+    public static Optional<NodeId> originalRecipient() {
+        return Optional.ofNullable(ORIGINAL_RECIPIENT.get());
     }
 
     @Override
     public <Q, R> ServerCall.Listener<Q> interceptCall(
-            ServerCall<Q, R> asked, Metadata headers, ServerCallHandler<Q, R> next) {
+            ServerCall<Q, R> incoming, Metadata headers, ServerCallHandler<Q, R> next) {
         // Only managers may forward calls on behalf of others.
         boolean client = Caller.current() instanceof Caller.Client;
         var by = client ? null : headers.get(FORWARDED);
-        var call = client ? withHeaders(asked, callers.managers()) : asked;
+        var call = client ? withHeaders(incoming, callers.managers()) : incoming;
         if (by == null && reads.isPresent()) {
             return read(reads.get(), call, headers, next);
         }
-        return by == null || mayAnswer(call) ? decide(call, headers, next, by) : refuse(call, Replies.noLeader());
+        return by == null || mayServe(call) ? decide(call, headers, next, by) : refuse(call, Replies.noLeader());
     }
 
-    private boolean mayAnswer(ServerCall<?, ?> call) {
+    private boolean mayServe(ServerCall<?, ?> call) {
         try {
             return reads.isEmpty()
-                    || reads.get().mayAnswer(call.getMethodDescriptor().getFullMethodName());
+                    || reads.get().mayServe(call.getMethodDescriptor().getFullMethodName());
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
             return false;
@@ -102,7 +106,7 @@ public final class Forwarding implements ServerInterceptor {
     private <Q, R> ServerCall.Listener<Q> read(
             ReadRouter known, ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
         try {
-            return switch (known.way(call.getMethodDescriptor().getFullMethodName(), headers)) {
+            return switch (known.route(call.getMethodDescriptor().getFullMethodName(), headers)) {
                 case ReadRouter.ReadRoute.ByLeader() -> decide(call, headers, next, null);
                 case ReadRouter.ReadRoute.Here(var added) -> {
                     // The caller was authorized against the state from before the quorum check, so check again.
@@ -119,8 +123,8 @@ public final class Forwarding implements ServerInterceptor {
         }
     }
 
-    private static Context context(NodeId asked, Caller caller) {
-        return Context.current().withValue(ASKED, asked).withValue(Caller.KEY, caller);
+    private static Context context(NodeId recipient, Caller caller) {
+        return Context.current().withValue(ORIGINAL_RECIPIENT, recipient).withValue(Caller.KEY, caller);
     }
 
     private static <Q, R> ServerCall.Listener<Q> refuse(ServerCall<Q, R> call, StatusException why) {
@@ -151,10 +155,10 @@ public final class Forwarding implements ServerInterceptor {
                         Principal.passedOn(headers).orElse("a caller of node " + by),
                         call.getMethodDescriptor().getFullMethodName(),
                         String.valueOf(refused.getStatus().getDescription()));
-                return refuse(call, leads.getAsBoolean() ? refused : Replies.noLeader());
+                return refuse(call, isLeader.getAsBoolean() ? refused : Replies.noLeader());
             }
         }
-        if (leads.getAsBoolean()) {
+        if (isLeader.getAsBoolean()) {
             return Contexts.interceptCall(context(self, Caller.current()), call, headers, next);
         }
         var passed = new Metadata();
@@ -170,15 +174,15 @@ public final class Forwarding implements ServerInterceptor {
 
     private void connect(Relay<?, ?> relay) {
         try {
-            var way = leaders.await();
-            if (way.isEmpty()) {
+            var channel = leaders.await();
+            if (channel.isEmpty()) {
                 relay.refuse(Replies.noLeader());
                 return;
             }
-            relay.start(way.get());
+            relay.start(channel.get());
             // A leader behind packet loss neither responds nor fails the call, so watch for a new leader.
             while (!relay.awaitEnd(LEADER_WATCH)) {
-                if (leaders.moved(way.get())) {
+                if (leaders.moved(channel.get())) {
                     relay.abandon();
                 }
             }

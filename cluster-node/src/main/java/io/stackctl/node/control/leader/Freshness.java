@@ -30,7 +30,7 @@ public final class Freshness implements AutoCloseable {
     /**
      * Whether the store is replicated, with any number of managers. A store that is not replicated is always current.
      */
-    public boolean asksOthers() {
+    public boolean isReplicated() {
         return quorum.get().isPresent();
     }
 
@@ -41,7 +41,7 @@ public final class Freshness implements AutoCloseable {
     public boolean await(Duration limit) throws InterruptedException {
         long end = System.nanoTime() + limit.toNanos();
         while (true) {
-            if (asked()) {
+            if (confirmWithQuorum()) {
                 return true;
             }
             if (System.nanoTime() - end >= 0) {
@@ -51,10 +51,10 @@ public final class Freshness implements AutoCloseable {
         }
     }
 
-    private boolean asked() throws InterruptedException {
+    private boolean confirmWithQuorum() throws InterruptedException {
         var now = quorum.get();
         long began = System.nanoTime();
-        if (now.isEmpty() || !now.get().awaitFresh(LeaderLimits.FRESH_ANSWER)) {
+        if (now.isEmpty() || !now.get().awaitFresh(LeaderLimits.READ_INDEX_TIMEOUT)) {
             return false;
         }
         sure = OptionalLong.of(began);
@@ -72,7 +72,7 @@ public final class Freshness implements AutoCloseable {
     private void run() {
         try {
             while (true) {
-                var _ = asked();
+                var _ = confirmWithQuorum();
                 TimeUnit.NANOSECONDS.sleep(PollIntervals.FRESH.toNanos());
             }
         } catch (InterruptedException _) {

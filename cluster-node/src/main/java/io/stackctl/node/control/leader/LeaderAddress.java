@@ -13,13 +13,13 @@ public final class LeaderAddress {
     private final ControlLoop loop;
     private final Publisher publisher;
     private final Supplier<Optional<NodeId>> elected;
-    private final Function<NodeId, Optional<String>> heard;
+    private final Function<NodeId, Optional<String>> announcedAddress;
 
     /**
      * Creates the lookup.
      *
      * @param elected the leader according to this manager's Raft node
-     * @param heard the address that another manager itself reported, which is newer than the cluster state if that
+     * @param announcedAddress the address that another manager itself reported, which is newer than the cluster state if that
      *     manager has moved
      */
     public LeaderAddress(
@@ -27,8 +27,8 @@ public final class LeaderAddress {
             ControlLoop loop,
             Publisher publisher,
             Supplier<Optional<NodeId>> elected,
-            Function<NodeId, Optional<String>> heard) {
-        this.heard = heard;
+            Function<NodeId, Optional<String>> announcedAddress) {
+        this.announcedAddress = announcedAddress;
         this.self = self;
         this.loop = loop;
         this.publisher = publisher;
@@ -46,7 +46,8 @@ public final class LeaderAddress {
 
     /** Returns the leader's HOST:PORT, or empty if there is no leader or this manager is the leader. */
     public Optional<String> elsewhere() {
-        return other().flatMap(leader -> heard.apply(leader)
+        return other().flatMap(leader -> announcedAddress
+                .apply(leader)
                 .or(() -> publisher
                         .state()
                         .nodes()

@@ -13,11 +13,11 @@ public final class LeaderLimits {
     public static final Duration LEADER_WAIT = Duration.ofSeconds(5);
 
     /** How long a quorum may take to confirm that a manager's state is current. */
-    public static final Duration FRESH_ANSWER = Duration.ofSeconds(1);
+    public static final Duration READ_INDEX_TIMEOUT = Duration.ofSeconds(1);
 
     /** How long a new manager may take to win its first election. */
     public static final Duration FIRST_ELECTION = Duration.ofSeconds(20);
 
     /** The minimum interval between attempts of a leader with a full disk to transfer leadership. */
-    static final Duration STEP_ASIDE_PAUSE = Duration.ofSeconds(30);
+    static final Duration LEADERSHIP_TRANSFER_PAUSE = Duration.ofSeconds(30);
 }

@@ -33,7 +33,7 @@ public record Peers(
      */
     public boolean confirmLead() throws InterruptedException {
         var now = quorum.get();
-        return now.isPresent() ? now.get().confirmLead(LeaderLimits.FRESH_ANSWER) : raft.isEmpty();
+        return now.isPresent() ? now.get().confirmLead(LeaderLimits.READ_INDEX_TIMEOUT) : raft.isEmpty();
     }
 
     /** Returns the incarnation in which a node votes, or empty if the committed configuration excludes the node. */

@@ -35,16 +35,16 @@ public final class ReachableManagers {
      * Returns the reachable managers. Polls briefly until {@code enough} is satisfied, because a single response may be
      * late. On a follower, returns the nodes that the cluster state marks as ready.
      */
-    public SortedSet<NodeId> look(ClusterState state, Predicate<SortedSet<NodeId>> enough) throws InterruptedException {
-        long end = System.nanoTime() + DisasterLimits.MANAGER_ANSWER.toNanos();
+    public SortedSet<NodeId> poll(ClusterState state, Predicate<SortedSet<NodeId>> enough) throws InterruptedException {
+        long end = System.nanoTime() + DisasterLimits.MANAGER_TIMEOUT.toNanos();
         while (true) {
-            var heard = quorum.get().map(Quorum::answering).orElse(List.of());
-            if (heard.isEmpty()) {
+            var responded = quorum.get().map(Quorum::responsiveVoters).orElse(List.of());
+            if (responded.isEmpty()) {
                 return ready(state);
             }
-            var answering = voting(heard, state);
-            if (enough.test(answering) || System.nanoTime() - end >= 0) {
-                return answering;
+            var reachable = voting(responded, state);
+            if (enough.test(reachable) || System.nanoTime() - end >= 0) {
+                return reachable;
             }
             TimeUnit.NANOSECONDS.sleep(PollIntervals.LEADER.toNanos());
         }
@@ -54,8 +54,8 @@ public final class ReachableManagers {
      * Excludes managers that respond as an earlier incarnation. A manager that was demoted and promoted again counts
      * only once it votes with its new log; until then, losing another manager could break the quorum.
      */
-    static SortedSet<NodeId> voting(List<Peer> answering, ClusterState state) {
-        return new TreeSet<>(answering.stream()
+    static SortedSet<NodeId> voting(List<Peer> responsive, ClusterState state) {
+        return new TreeSet<>(responsive.stream()
                 .filter(peer -> state.nodes()
                         .get(peer.node())
                         .map(node -> node.incarnation() <= peer.incarnation())
@@ -71,8 +71,8 @@ public final class ReachableManagers {
                 .filter(node -> node.role() == Node.Role.MANAGER)
                 .map(Node::id)
                 .toList();
-        var answering = look(state, found -> found.containsAll(managers));
-        return managers.stream().filter(manager -> !answering.contains(manager)).toList();
+        var reachable = poll(state, found -> found.containsAll(managers));
+        return managers.stream().filter(manager -> !reachable.contains(manager)).toList();
     }
 
     private static SortedSet<NodeId> ready(ClusterState state) {

@@ -67,12 +67,12 @@ public final class ReadRouter {
     }
 
     /** Routes a call, waiting for a quorum if the call needs one. */
-    ReadRoute way(String method, Metadata asked) throws InterruptedException {
+    ReadRoute route(String method, Metadata requestHeaders) throws InterruptedException {
         if (method.equals(ControlGrpc.getDiagnoseMethod().getFullMethodName())) {
             // Diagnostics describe this particular manager, especially when it is partitioned.
             return new ReadRoute.Here(new Metadata());
         }
-        boolean stale = asked.containsKey(StaleRead.ASKED);
+        boolean stale = requestHeaders.containsKey(StaleRead.REQUESTED);
         if (!METHODS.contains(method)) {
             return stale
                     ? refused(Status.INVALID_ARGUMENT, "--stale can only be used with read-only commands")
@@ -85,7 +85,7 @@ public final class ReadRouter {
                             "this manager has not reached a quorum since its daemon started, so it has no confirmed state to read")
                     : new ReadRoute.Here(age());
         }
-        if (!freshness.asksOthers()) {
+        if (!freshness.isReplicated()) {
             return new ReadRoute.ByLeader();
         }
         if (freshness.await(LeaderLimits.LEADER_WAIT)) {
@@ -104,7 +104,7 @@ public final class ReadRouter {
      * Whether this manager may serve a call that was forwarded to it as the leader. It may have lost leadership without
      * knowing, so a read waits for a quorum. A write needs a quorum anyway.
      */
-    boolean mayAnswer(String method) throws InterruptedException {
+    boolean mayServe(String method) throws InterruptedException {
         return !METHODS.contains(method) || freshness.await(LeaderLimits.LEADER_WAIT);
     }
 

@@ -36,7 +36,7 @@ public final class Recovery {
                         .asException());
         long end = System.nanoTime() + DisasterLimits.RECOVER_WATCH.toNanos();
         while (System.nanoTime() < end) {
-            if (now.awaitFresh(DisasterLimits.RECOVER_LOOK)) {
+            if (now.awaitFresh(DisasterLimits.RECOVERY_CHECK_TIMEOUT)) {
                 if (isHalfDone(now)) {
                     return;
                 }
@@ -60,7 +60,7 @@ public final class Recovery {
                 .nodes()
                 .values()
                 .filter(node -> node.role() == Node.Role.MANAGER)
-                .anyMatch(node -> now.gaveUp(new Peer(node.id(), node.incarnation())));
+                .anyMatch(node -> now.abandoned(new Peer(node.id(), node.incarnation())));
     }
 
     private static String healthy(Quorum now) {

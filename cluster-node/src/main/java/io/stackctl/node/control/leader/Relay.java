@@ -39,7 +39,7 @@ final class Relay<Q, R> extends ServerCall.Listener<Q> {
         }
         var options = deadline == null ? CallOptions.DEFAULT : CallOptions.DEFAULT.withDeadline(deadline);
         var call = to.newCall(caller.getMethodDescriptor(), options);
-        call.start(new Answers(call), headers);
+        call.start(new ResponseListener(call), headers);
         call.request(1);
         // Publish the call only after starting it: the caller's listener runs on another thread, and a call cannot be
         // used before it starts.
@@ -99,16 +99,16 @@ final class Relay<Q, R> extends ServerCall.Listener<Q> {
         onward.ifPresent(call -> call.request(1));
     }
 
-    private final class Answers extends ClientCall.Listener<R> {
+    private final class ResponseListener extends ClientCall.Listener<R> {
         private final ClientCall<Q, R> call;
 
-        Answers(ClientCall<Q, R> call) {
+        ResponseListener(ClientCall<Q, R> call) {
             this.call = call;
         }
 
         @Override
-        public void onHeaders(Metadata answered) {
-            caller.sendHeaders(answered);
+        public void onHeaders(Metadata responseHeaders) {
+            caller.sendHeaders(responseHeaders);
         }
 
         @Override

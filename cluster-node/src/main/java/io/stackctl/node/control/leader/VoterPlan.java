@@ -64,16 +64,16 @@ sealed interface VoterPlan {
     /**
      * Returns the manager that should take over from a leader with a full disk, before a failed write ends its term.
      *
-     * @param answering the voters that recently responded to the leader
+     * @param responsive the voters that recently responded to the leader
      */
-    static Optional<Peer> successor(ClusterState state, List<Peer> answering, Peer self) {
+    static Optional<Peer> successor(ClusterState state, List<Peer> responsive, Peer self) {
         if (state.nodes()
                 .get(self.node())
                 .filter(node -> node.has(NodeCondition.Kind.DISK_FULL))
                 .isEmpty()) {
             return Optional.empty();
         }
-        return answering.stream()
+        return responsive.stream()
                 .filter(voter -> state.nodes()
                         .get(voter.node())
                         .filter(node -> node.role() == Node.Role.MANAGER && !node.has(NodeCondition.Kind.DISK_FULL))

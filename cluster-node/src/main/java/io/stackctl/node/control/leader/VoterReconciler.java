@@ -27,16 +27,16 @@ public final class VoterReconciler implements AutoCloseable {
 
     private final Peer self;
     private final States states;
-    private final BooleanSupplier leads;
+    private final BooleanSupplier isLeader;
     private final Supplier<Optional<Quorum>> quorum;
     private final Set<Peer> failed = new HashSet<>();
     private final Thread thread;
-    private long stepAsideAt = System.nanoTime();
+    private long nextTransferAt = System.nanoTime();
 
-    public VoterReconciler(Peer self, States states, BooleanSupplier leads, Supplier<Optional<Quorum>> quorum) {
+    public VoterReconciler(Peer self, States states, BooleanSupplier isLeader, Supplier<Optional<Quorum>> quorum) {
         this.self = self;
         this.states = states;
-        this.leads = leads;
+        this.isLeader = isLeader;
         this.quorum = quorum;
         this.thread = Thread.ofVirtual().name("voters").unstarted(this::run);
     }
@@ -51,7 +51,7 @@ public final class VoterReconciler implements AutoCloseable {
             while (true) {
                 var state = states.after(seen);
                 seen = state.revision();
-                while (leads.getAsBoolean() && step(state)) {
+                while (isLeader.getAsBoolean() && step(state)) {
                     state = states.after(Revision.ZERO);
                 }
             }
@@ -69,7 +69,7 @@ public final class VoterReconciler implements AutoCloseable {
         var plan = VoterPlan.next(state, now.get().voters(), self, failed);
         if (plan.isEmpty()) {
             failed.clear();
-            stepAside(state, now.get());
+            transferLeadership(state, now.get());
             return false;
         }
         return switch (plan.get()) {
@@ -85,10 +85,10 @@ public final class VoterReconciler implements AutoCloseable {
     }
 
     /** Attempts are spaced out, because no write is accepted during one. */
-    private void stepAside(ClusterState state, Quorum now) throws InterruptedException {
-        var successor = VoterPlan.successor(state, now.answering(), self);
-        if (successor.isPresent() && System.nanoTime() - stepAsideAt >= 0) {
-            stepAsideAt = System.nanoTime() + LeaderLimits.STEP_ASIDE_PAUSE.toNanos();
+    private void transferLeadership(ClusterState state, Quorum now) throws InterruptedException {
+        var successor = VoterPlan.successor(state, now.responsiveVoters(), self);
+        if (successor.isPresent() && System.nanoTime() - nextTransferAt >= 0) {
+            nextTransferAt = System.nanoTime() + LeaderLimits.LEADERSHIP_TRANSFER_PAUSE.toNanos();
             LOG.warn("this node's disk is full; transferring leadership to {}", successor.get());
             now.handOver(successor.get(), StoreLimits.HAND_OVER);
         }

@@ -47,8 +47,8 @@ final class LogAggregator implements AutoCloseable {
     private final LogOptions options;
     private final MergedLines lines;
     private final LogMarks marks;
-    private final Instant askedAt = Instant.now();
-    private final List<NodeLogStream> asked = new ArrayList<>();
+    private final Instant requestedAt = Instant.now();
+    private final List<NodeLogStream> streams = new ArrayList<>();
     /** Streams that have ended but may still have lines to forward. */
     private final List<NodeLogStream> left = new ArrayList<>();
 
@@ -63,8 +63,8 @@ final class LogAggregator implements AutoCloseable {
     private final SortedMap<NodeId, Awaited> awaited = new TreeMap<>();
 
     private final ConcurrentLinkedQueue<String> warnings = new ConcurrentLinkedQueue<>();
-    private boolean begun;
-    private long lookedAt = System.nanoTime();
+    private boolean started;
+    private long checkedAt = System.nanoTime();
 
     /** The last error reported for each node, to avoid repeating it: an engine that fails does so on every retry. */
     private final ConcurrentMap<NodeId, String> problems = new ConcurrentHashMap<>();
@@ -136,7 +136,7 @@ final class LogAggregator implements AutoCloseable {
     }
 
     /** Requests logs for the tasks that have a container and have not been requested yet. */
-    void ask(ClusterState state, List<Task> tasks) throws InterruptedException {
+    void requestLogs(ClusterState state, List<Task> tasks) throws InterruptedException {
         var byNode = new TreeMap<NodeId, List<Task>>();
         for (var task : tasks) {
             if (task.node().isPresent() && task.status().container().isPresent() && isWanted(task.key())) {
@@ -149,17 +149,17 @@ final class LogAggregator implements AutoCloseable {
         byNode.forEach((node, its) -> agents.session(node)
                 .ifPresentOrElse(session -> next.addAll(open(state, node, session, its)), () -> await(state, node)));
         for (var one : next) {
-            asked.add(one);
+            streams.add(one);
             if (!one.session.send(
                     ManagerMessage.newBuilder().setLogs(one.request).build())) {
                 drop(state, one);
             }
         }
-        begun = true;
+        started = true;
     }
 
     private boolean isWanted(TaskKey task) {
-        if (!begun) {
+        if (!started) {
             first.add(task);
         }
         return !known.contains(task) && (options.getFollow() || first.contains(task));
@@ -181,7 +181,7 @@ final class LogAggregator implements AutoCloseable {
     boolean awaits() {
         return !missed.containsAll(awaited.keySet())
                 || !left.isEmpty()
-                || asked.stream().anyMatch(one -> one.cut);
+                || streams.stream().anyMatch(one -> one.cut);
     }
 
     /** How long to wait for a line before checking the node sessions. */
@@ -213,24 +213,24 @@ final class LogAggregator implements AutoCloseable {
 
     /** For a task that started while following, request the entire log. */
     private LogOptions wanted(TaskKey task) {
-        if (!begun) {
+        if (!started) {
             return options;
         }
         return first.contains(task)
-                ? LogMarks.again(options, askedAt)
+                ? LogMarks.again(options, requestedAt)
                 : options.toBuilder().setTail(LogMarks.ALL).build();
     }
 
-    boolean isTimeToLook() {
-        return System.nanoTime() - lookedAt > pause().toNanos();
+    boolean isCheckDue() {
+        return System.nanoTime() - checkedAt > pause().toNanos();
     }
 
     /**
      * Drops the streams of nodes whose sessions have ended, and streams that ended while their task is still running.
      */
-    void look(ClusterState state) {
-        lookedAt = System.nanoTime();
-        for (var one : List.copyOf(asked)) {
+    void check(ClusterState state) {
+        checkedAt = System.nanoTime();
+        for (var one : List.copyOf(streams)) {
             var session = agents.session(one.node);
             boolean lost = !session.equals(Optional.of(one.session));
             // Lines from a lost node may still be arriving, and they cannot be requested again until the node is back.
@@ -256,7 +256,7 @@ final class LogAggregator implements AutoCloseable {
     }
 
     private void drop(ClusterState state, NodeLogStream one) {
-        asked.remove(one);
+        streams.remove(one);
         broker.forget(one.request.getId());
         if (!options.getFollow() && one.ended) {
             return;
@@ -287,7 +287,7 @@ final class LogAggregator implements AutoCloseable {
             TimeUnit.NANOSECONDS.sleep(limit.toNanos());
         }
         return warning.isPresent()
-                ? warning.map(words -> LogLine.newBuilder().setWarning(words).build())
+                ? warning.map(text -> LogLine.newBuilder().setWarning(text).build())
                 : lines.next(limit).filter(marks::take);
     }
 
@@ -299,9 +299,9 @@ final class LogAggregator implements AutoCloseable {
     @Override
     public void close() {
         lines.close();
-        asked.forEach(one -> broker.forget(one.request.getId()));
+        streams.forEach(one -> broker.forget(one.request.getId()));
         try {
-            for (var one : asked) {
+            for (var one : streams) {
                 one.session.send(ManagerMessage.newBuilder()
                         .setCancelLogs(LogCancel.newBuilder().setId(one.request.getId()))
                         .build());

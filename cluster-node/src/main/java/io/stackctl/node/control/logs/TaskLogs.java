@@ -50,15 +50,15 @@ public final class TaskLogs {
         var term = leadership.get();
         try (var reading = new LogAggregator(agents, broker, ids, request.getOptions(), request.getReadList())) {
             var state = publisher.state();
-            reading.ask(state, targets(principal.visible(state), request));
+            reading.requestLogs(state, targets(principal.visible(state), request));
             while (!client.over() && (request.getOptions().getFollow() || !reading.over())) {
                 var line = reading.next(reading.pause());
                 requireLead(term);
                 if (line.isPresent()) {
                     pass(line.get(), client, term);
                 }
-                if (reading.isTimeToLook()) {
-                    look(request, principal, reading);
+                if (reading.isCheckDue()) {
+                    check(request, principal, reading);
                 }
             }
             requireLead(term);
@@ -93,13 +93,13 @@ public final class TaskLogs {
     }
 
     /** Checks for lost nodes and, when following, for new tasks. */
-    private void look(LogsRequest request, Principal principal, LogAggregator reading) throws InterruptedException {
+    private void check(LogsRequest request, Principal principal, LogAggregator reading) throws InterruptedException {
         var state = publisher.state();
         boolean more = request.getOptions().getFollow() || reading.awaits();
-        reading.look(state);
+        reading.check(state);
         if (more) {
             try {
-                reading.ask(state, targets(principal.visible(state), request));
+                reading.requestLogs(state, targets(principal.visible(state), request));
             } catch (StatusException gone) {
                 // The target was removed, but lines from its last tasks may still arrive.
             }

@@ -6,7 +6,7 @@ import io.stackctl.cluster.Workload;
 import io.stackctl.node.control.containment.Activity;
 import io.stackctl.node.control.containment.Bug;
 import io.stackctl.node.control.containment.ContainmentLimits;
-import io.stackctl.node.control.containment.Culprits;
+import io.stackctl.node.control.containment.FailingWorkloads;
 import io.stackctl.node.control.containment.Quarantines;
 import io.stackctl.reconcile.Observed;
 import io.stackctl.reconcile.Tick;
@@ -76,15 +76,15 @@ final class ContainedReconciler {
 
     private Tick isolate(ClusterState state, Observed observed, SortedSet<Workload> known, Bug first) {
         reset();
-        var culprits = Culprits.among(
+        var failing = FailingWorkloads.among(
                 Workload.all(state),
                 known,
                 Activity.RECONCILE,
                 skipped -> Bug.in(() -> lastTrial = trial(state, observed, skipped)));
-        if (culprits.isEmpty()) {
+        if (failing.isEmpty()) {
             quarantines.record(Activity.RECONCILE, "not reproducible", first);
         }
-        culprits.forEach((workload, bug) -> {
+        failing.forEach((workload, bug) -> {
             quarantines.quarantine(state, workload, Activity.RECONCILE, bug);
             retries.put(workload, observed.now().plus(ContainmentLimits.RETRY));
         });

@@ -43,25 +43,25 @@ public record ContentBudget(long bytes) {
         }
         var who = smallest.map(manager -> "manager " + manager.hostname() + " has")
                 .orElse("the managers have");
-        var whom =
+        var subject =
                 smallest.map(manager -> "the daemon on " + manager.hostname()).orElse("the managers");
         return Optional.of(Refusal.of(
                 Refusal.Kind.INVALID,
                 "the swarm's secrets and configs would use " + wanted / MEBIBYTE + " MiB, but " + who
                         + " room for only " + room / MEBIBYTE + " MiB: remove unused secrets or configs, or give "
-                        + whom + " " + MORE_MEMORY));
+                        + subject + " " + MORE_MEMORY));
     }
 
     /**
      * Returns why a node cannot become a manager if it would run out of memory holding the existing secrets and
      * configs.
      */
-    public static Optional<String> tooSmall(ClusterState state, Node.Description machine) {
+    public static Optional<String> tooSmall(ClusterState state, Node.Description description) {
         long held = ContentIndex.bytes(state);
-        return machine.heapBytes() <= 0 || held <= room(machine.heapBytes())
+        return description.heapBytes() <= 0 || held <= room(description.heapBytes())
                 ? Optional.empty()
                 : Optional.of("the swarm's secrets and configs use " + held / MEBIBYTE + " MiB, but "
-                        + machine.hostname() + " has room for only " + room(machine.heapBytes()) / MEBIBYTE
+                        + description.hostname() + " has room for only " + room(description.heapBytes()) / MEBIBYTE
                         + " MiB: give its daemon " + MORE_MEMORY + " before it becomes a manager");
     }
 

@@ -161,11 +161,11 @@ public final class ControlLoop implements AutoCloseable {
      * Submits a request of the current {@link Principal}, waiting for space in the queue. The outcome completes when the request's turn has been
      * applied.
      */
-    public <T> CompletableFuture<Outcome<T>> ask(Request<T> request) throws InterruptedException {
+    public <T> CompletableFuture<Outcome<T>> submit(Request<T> request) throws InterruptedException {
         var outcome = new CompletableFuture<Outcome<T>>();
         if (closed
                 || !queue.offer(
-                        new Message.Ask<>(request, outcome, Principal.current()),
+                        new Message.Submission<>(request, outcome, Principal.current()),
                         LoopLimits.QUEUE_WAIT.toMillis(),
                         TimeUnit.MILLISECONDS)) {
             outcome.complete(new Outcome.NotLeader<>());
@@ -177,11 +177,11 @@ public final class ControlLoop implements AutoCloseable {
      * Submits a request once this manager is the leader. If a term that is just ending rejects the request or leaves
      * its outcome unknown, the request is submitted again, which is idempotent.
      */
-    public <T> CompletableFuture<Outcome<T>> askOnceLeading(Request<T> request, Duration limit)
+    public <T> CompletableFuture<Outcome<T>> submitWhenLeader(Request<T> request, Duration limit)
             throws InterruptedException {
         long end = System.nanoTime() + limit.toNanos();
         while (awaitLeading(Duration.ofNanos(Math.max(0, end - System.nanoTime())))) {
-            var outcome = ask(request);
+            var outcome = submit(request);
             if (!endsWithItsLead(outcome) || System.nanoTime() > end) {
                 return outcome;
             }
@@ -203,7 +203,7 @@ public final class ControlLoop implements AutoCloseable {
     }
 
     /** Submits a message, waiting for space in the queue. */
-    public void tell(Message message) throws InterruptedException {
+    public void post(Message message) throws InterruptedException {
         queue.put(message);
     }
 
@@ -244,13 +244,13 @@ public final class ControlLoop implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        drain().forEach(ControlLoop::turnAway);
+        drain().forEach(ControlLoop::reject);
     }
 
     private void run() {
         try {
             while (!closed) {
-                followUntilElected().ifPresent(this::lead);
+                awaitElection().ifPresent(this::lead);
             }
         } catch (RuntimeException | Error e) {
             term = OptionalLong.empty();
@@ -258,14 +258,14 @@ public final class ControlLoop implements AutoCloseable {
         }
     }
 
-    private Optional<Message.LeaderStarted> followUntilElected() {
+    private Optional<Message.LeaderStarted> awaitElection() {
         while (!closed) {
             try {
                 switch (queue.take()) {
                     case Message.LeaderStarted started -> {
                         return Optional.of(started);
                     }
-                    case Message other -> turnAway(other);
+                    case Message other -> reject(other);
                 }
             } catch (InterruptedException e) {
                 return Optional.empty();
@@ -296,7 +296,7 @@ public final class ControlLoop implements AutoCloseable {
             elected = new CompletableFuture<>();
             term = OptionalLong.empty();
             leaderClock = Optional.empty();
-            leadership.leftOver().forEach(ControlLoop::turnAway);
+            leadership.leftOver().forEach(ControlLoop::reject);
         }
         if (Thread.interrupted()) {
             closed = true;
@@ -312,9 +312,9 @@ public final class ControlLoop implements AutoCloseable {
         Optional<Instant> wakeAt = Optional.of(leadership.now());
         while (!closed && !leadership.lost()) {
             if (leadership.unfinished()) {
-                long begun = System.nanoTime();
+                long startedAt = System.nanoTime();
                 leadership.goOn();
-                turns.since(begun);
+                turns.since(startedAt);
                 wakeAt = Optional.of(leadership.now());
                 continue;
             }
@@ -323,13 +323,13 @@ public final class ControlLoop implements AutoCloseable {
                 continue;
             }
             if (batch.stream().anyMatch(message -> message instanceof Message.LeaderStopped)) {
-                batch.forEach(ControlLoop::turnAway);
+                batch.forEach(ControlLoop::reject);
                 return;
             }
             batch.removeIf(message -> message instanceof Message.LeaderStarted again && again.term() == started.term());
-            long begun = System.nanoTime();
+            long startedAt = System.nanoTime();
             wakeAt = leadership.take(batch);
-            turns.since(begun);
+            turns.since(startedAt);
         }
     }
 
@@ -372,15 +372,15 @@ public final class ControlLoop implements AutoCloseable {
         return rest;
     }
 
-    private static void turnAway(Message message) {
-        if (message instanceof Message.Ask<?> ask) {
-            answerNotLeader(ask);
+    private static void reject(Message message) {
+        if (message instanceof Message.Submission<?> submission) {
+            rejectAsNotLeader(submission);
         } else if (message instanceof Message.Fence(var reached)) {
             reached.run();
         }
     }
 
-    private static <T> void answerNotLeader(Message.Ask<T> ask) {
-        ask.outcome().complete(new Outcome.NotLeader<>());
+    private static <T> void rejectAsNotLeader(Message.Submission<T> submission) {
+        submission.outcome().complete(new Outcome.NotLeader<>());
     }
 }

@@ -8,7 +8,7 @@ import io.stackctl.cluster.TaskKey;
 import io.stackctl.cluster.Workload;
 import io.stackctl.node.control.containment.Activity;
 import io.stackctl.node.control.containment.Bug;
-import io.stackctl.node.control.containment.Culprits;
+import io.stackctl.node.control.containment.FailingWorkloads;
 import io.stackctl.node.control.containment.Quarantines;
 import io.stackctl.node.limits.NodeLimits;
 import io.stackctl.node.metrics.DurationHistogram;
@@ -55,7 +55,7 @@ final class Leadership {
 
     private final RetryBatches parts = new RetryBatches();
     /** After a rejected turn, the leader's own changes are proposed separately. */
-    private boolean apart;
+    private boolean separately;
 
     private boolean lost;
 
@@ -101,27 +101,27 @@ final class Leadership {
      * @return when to run the next turn if no message arrives; empty for never
      */
     Optional<Instant> take(List<Message> messages) throws InterruptedException {
-        var turn = turn(messages);
-        int brought = turn.size();
-        keepHouse(turn);
-        var tick = tick(turn);
-        tendQuarantines(turn);
-        var refused = settle(turn);
+        var iteration = turn(messages);
+        int brought = iteration.size();
+        runHousekeeping(iteration);
+        var tick = tick(iteration);
+        updateQuarantines(iteration);
+        var refused = settle(iteration);
         if (refused.isPresent()) {
             reconciler.reset();
-            apart = true;
-            if (turn.size() == brought && !messages.isEmpty()) {
+            separately = true;
+            if (iteration.size() == brought && !messages.isEmpty()) {
                 halve(messages, refused.get());
             } else {
                 parts.again(messages);
             }
         }
-        return turn.size() > brought ? Optional.of(clock.now()) : nextLook(tick);
+        return iteration.size() > brought ? Optional.of(clock.now()) : nextWakeUp(tick);
     }
 
     /** Whether part of a turn remains, which must be processed before anything else. */
     boolean unfinished() {
-        return apart || !parts.isEmpty();
+        return separately || !parts.isEmpty();
     }
 
     /** Processes one remaining part of a turn. */
@@ -131,10 +131,10 @@ final class Leadership {
             settle(turn(messages)).ifPresent(why -> halve(messages, why));
             return;
         }
-        apart = false;
-        var house = turn(List.of());
-        keepHouse(house);
-        settleOwn(house);
+        separately = false;
+        var housekeeping = turn(List.of());
+        runHousekeeping(housekeeping);
+        settleOwn(housekeeping);
         if (!lost) {
             var own = turn(List.of());
             var _ = tick(own);
@@ -144,7 +144,7 @@ final class Leadership {
         }
         if (!lost) {
             var rest = turn(List.of());
-            tendQuarantines(rest);
+            updateQuarantines(rest);
             settleOwn(rest);
         }
     }
@@ -152,7 +152,8 @@ final class Leadership {
     /** Proposes the reconciler's changes for subsets of the workloads. The parts that the log accepts are committed. */
     private void isolateRefusal() throws InterruptedException {
         reconciler.reset();
-        Culprits.among(Workload.all(store.state()), quarantines.workloads(), Activity.COMMIT, this::proposeWithout)
+        FailingWorkloads.among(
+                        Workload.all(store.state()), quarantines.workloads(), Activity.COMMIT, this::proposeWithout)
                 .forEach((workload, bug) -> quarantines.quarantine(store.state(), workload, Activity.COMMIT, bug));
     }
 
@@ -160,35 +161,38 @@ final class Leadership {
         if (lost) {
             return Optional.empty();
         }
-        var turn = turn(List.of());
-        var bug = Bug.in(() -> turn.add(
+        var iteration = turn(List.of());
+        var bug = Bug.in(() -> iteration.add(
                 "reconcile",
                 reconciler
-                        .trial(turn.draft(), liveness.observed(clock.now()), skipped)
+                        .trial(iteration.draft(), liveness.observed(clock.now()), skipped)
                         .changes()));
         if (bug.isPresent()) {
             return bug;
         }
-        var refused = settle(turn);
+        var refused = settle(iteration);
         refused.ifPresent(why -> LOG.warn("the Raft log rejected the reconciler's changes: {}", why));
         return refused.map(_ -> Bug.described("the Raft log rejected the reconciler's changes"));
     }
 
     /** Finishes the removals that the reconciler does not, and copies the quarantines into the state. */
-    private void tendQuarantines(Turn turn) {
+    private void updateQuarantines(LoopIteration iteration) {
         if (safeMode) {
-            turn.add("remove in safe mode", Teardown.immediately(turn.draft()));
-            turn.add(
+            iteration.add("remove in safe mode", Teardown.immediately(iteration.draft()));
+            iteration.add(
                     "quarantine",
-                    turn.draft()
+                    iteration
+                            .draft()
                             .quarantines()
                             .keys()
-                            .filter(workload -> workload.nameIn(turn.draft()).isEmpty())
+                            .filter(workload ->
+                                    workload.nameIn(iteration.draft()).isEmpty())
                             .<Change>map(Change.RemoveQuarantine::new)
                             .toList());
         } else {
-            turn.add("remove from quarantine", Teardown.of(turn.draft(), quarantines.workloads(), clock.now()));
-            turn.add("quarantine", quarantines.changes(turn.draft()));
+            iteration.add(
+                    "remove from quarantine", Teardown.of(iteration.draft(), quarantines.workloads(), clock.now()));
+            iteration.add("quarantine", quarantines.changes(iteration.draft()));
         }
     }
 
@@ -197,24 +201,25 @@ final class Leadership {
         return parts.drain();
     }
 
-    private Turn turn(List<Message> messages) {
-        var turn = new Turn(store.state(), clock.now());
-        messages.forEach(message -> take(message, turn));
-        return turn;
+    private LoopIteration turn(List<Message> messages) {
+        var iteration = new LoopIteration(store.state(), clock.now());
+        messages.forEach(message -> take(message, iteration));
+        return iteration;
     }
 
-    private void keepHouse(Turn turn) {
+    private void runHousekeeping(LoopIteration iteration) {
         if (safeMode) {
             return;
         }
-        turn.add("all managers support a newer log format", LogFormatSelector.changes(turn.draft()));
-        turn.add("assign transit addresses", TransitAddresses.changes(turn.draft()));
-        turn.add("liveness", liveness.changes(turn.draft(), clock.now()));
-        turn.add("node sync status changed", lag.changes(turn.draft(), clock.now(), NodeLimits.CHANGED_PER_TURN));
-        turn.add("root rotation completed", RootRotation.finish(turn.draft()));
+        iteration.add("all managers support a newer log format", LogFormatSelector.changes(iteration.draft()));
+        iteration.add("assign transit addresses", TransitAddresses.changes(iteration.draft()));
+        iteration.add("liveness", liveness.changes(iteration.draft(), clock.now()));
+        iteration.add(
+                "node sync status changed", lag.changes(iteration.draft(), clock.now(), NodeLimits.CHANGED_PER_TURN));
+        iteration.add("root rotation completed", RootRotation.finish(iteration.draft()));
     }
 
-    private Optional<Instant> nextLook(Tick tick) {
+    private Optional<Instant> nextWakeUp(Tick tick) {
         if (safeMode) {
             return Optional.empty();
         }
@@ -227,23 +232,23 @@ final class Leadership {
                 .min(Instant::compareTo);
     }
 
-    private Tick tick(Turn turn) {
+    private Tick tick(LoopIteration iteration) {
         if (safeMode) {
             return new Tick(List.of(), Optional.empty());
         }
-        var tick = reconciler.tick(turn.draft(), liveness.observed(clock.now()));
-        turn.add("reconcile", tick.changes());
+        var tick = reconciler.tick(iteration.draft(), liveness.observed(clock.now()));
+        iteration.add("reconcile", tick.changes());
         return tick;
     }
 
-    private void take(Message message, Turn turn) {
+    private void take(Message message, LoopIteration iteration) {
         switch (message) {
-            case Message.Ask<?> ask -> plan(ask, turn);
+            case Message.Submission<?> submission -> plan(submission, iteration);
             case Message.Reported(var node, var statuses, var taken) -> {
-                if (Bug.in(() -> report(turn, node, statuses)).isPresent()) {
-                    statuses.forEach((task, status) -> reportAlone(turn, node, task, status));
+                if (Bug.in(() -> report(iteration, node, statuses)).isPresent()) {
+                    statuses.forEach((task, status) -> reportAlone(iteration, node, task, status));
                 }
-                turn.whenDone((revision, _) -> {
+                iteration.whenDone((revision, _) -> {
                     if (revision != null) {
                         taken.run();
                     }
@@ -251,95 +256,97 @@ final class Leadership {
             }
             case Message.Joined(var node, var session, var description, var address) -> {
                 liveness.joined(node, session, clock.now());
-                turn.add("node joined", NodeReports.joined(turn.draft(), node, description, address, clock.now()));
+                iteration.add(
+                        "node joined", NodeReports.joined(iteration.draft(), node, description, address, clock.now()));
             }
             case Message.Described(var node, var description) ->
-                turn.add("node changed", NodeReports.described(turn.draft(), node, description, clock.now()));
+                iteration.add("node changed", NodeReports.described(iteration.draft(), node, description, clock.now()));
             case Message.Checked(var node, var report) ->
-                turn.add("node conditions", NodeReports.checked(turn.draft(), node, report, clock.now()));
+                iteration.add("node conditions", NodeReports.checked(iteration.draft(), node, report, clock.now()));
             case Message.Certified(var node, var root) ->
-                turn.add("certificate of " + node, RootRotation.certified(turn.draft(), node, root));
+                iteration.add("certificate of " + node, RootRotation.certified(iteration.draft(), node, root));
             case Message.SessionEnded(var node, var session, var back, var silence) ->
                 liveness.parted(node, session, back, clock.now().minus(silence))
-                        .ifPresent(backBy -> turn.add(
+                        .ifPresent(backBy -> iteration.add(
                                 "node " + node + " is stopping",
-                                NodeReports.stopped(turn.draft(), node, backBy, clock.now())));
-            case Message.Fence(var reached) -> turn.whenDone((_, _) -> reached.run());
-            case Message.Probed(var node, var answer) -> liveness.probed(node, answer, clock.now());
-            case Message.RevisionApplied(var node, var latest) -> liveness.followed(node, latest.get());
+                                NodeReports.stopped(iteration.draft(), node, backBy, clock.now())));
+            case Message.Fence(var reached) -> iteration.whenDone((_, _) -> reached.run());
+            case Message.Probed(var node, var result) -> liveness.probed(node, result, clock.now());
+            case Message.RevisionApplied(var node, var latest) -> liveness.revisionApplied(node, latest.get());
             case Message.UpdateDelayed(var node, var delay) -> lag.excuse(node, delay);
             case Message.LeaderStarted _, Message.LeaderStopped _ ->
                 throw new IllegalStateException("leader changes must be handled by the control loop");
         }
     }
 
-    private void report(Turn turn, NodeId node, SortedMap<TaskKey, Status> statuses) {
-        turn.add("reports of " + node, StatusReports.changes(turn.draft(), node, statuses, clock.now()));
+    private void report(LoopIteration iteration, NodeId node, SortedMap<TaskKey, Status> statuses) {
+        iteration.add("reports of " + node, StatusReports.changes(iteration.draft(), node, statuses, clock.now()));
     }
 
-    private void reportAlone(Turn turn, NodeId node, TaskKey task, Status status) {
-        Bug.in(() -> report(turn, node, new TreeMap<>(Map.of(task, status))))
-                .ifPresent(bug -> Workload.of(turn.draft(), task.service())
-                        .ifPresent(workload -> quarantines.quarantine(turn.draft(), workload, Activity.REPORT, bug)));
+    private void reportAlone(LoopIteration iteration, NodeId node, TaskKey task, Status status) {
+        Bug.in(() -> report(iteration, node, new TreeMap<>(Map.of(task, status))))
+                .ifPresent(bug -> Workload.of(iteration.draft(), task.service())
+                        .ifPresent(
+                                workload -> quarantines.quarantine(iteration.draft(), workload, Activity.REPORT, bug)));
     }
 
-    private <T> void plan(Message.Ask<T> ask, Turn turn) {
-        if (ask.outcome().isDone()) {
+    private <T> void plan(Message.Submission<T> submission, LoopIteration iteration) {
+        if (submission.outcome().isDone()) {
             // The request already got its response in a turn that was then rejected.
             return;
         }
-        var request = ask.request();
-        var answered = turn.draft().requests().get(request.id());
-        if (answered.isPresent()) {
-            requests.repeat(ask, answered.get());
+        var request = submission.request();
+        var result = iteration.draft().requests().get(request.id());
+        if (result.isPresent()) {
+            requests.repeat(submission, result.get());
             return;
         }
-        if (turn.answers(request.id())) {
+        if (iteration.hasResult(request.id())) {
             // A duplicate request in the same turn gets the first request's response once that has been applied.
-            parts.addLast(ask);
+            parts.addLast(submission);
             return;
         }
-        requests.plan(ask, turn, new Request.Context(clock.now(), ids));
+        requests.plan(submission, iteration, new Request.Context(clock.now(), ids));
     }
 
-    private void settleOwn(Turn turn) throws InterruptedException {
-        var refused = settle(turn);
+    private void settleOwn(LoopIteration iteration) throws InterruptedException {
+        var refused = settle(iteration);
         if (refused.isPresent()) {
             throw new IllegalStateException("the Raft log rejected the leader's own transaction: " + refused.get());
         }
     }
 
     /** Proposes the turn to the Raft log. Returns the reason if the log rejects it. */
-    private Optional<String> settle(Turn turn) throws InterruptedException {
-        if (turn.isEmpty()) {
+    private Optional<String> settle(LoopIteration iteration) throws InterruptedException {
+        if (iteration.isEmpty()) {
             // No changes: the state already satisfies everything in this turn.
-            turn.applied(store.state().revision());
+            iteration.applied(store.state().revision());
             return Optional.empty();
         }
-        var transaction = turn.transaction();
-        long begun = System.nanoTime();
+        var transaction = iteration.transaction();
+        long startedAt = System.nanoTime();
         var proposed = store.propose(transaction, term);
-        writes.since(begun);
+        writes.since(startedAt);
         switch (proposed) {
             case ProposalOutcome.Applied(var revision) -> {
-                LOG.info("revision {}: {} ({} changes)", revision, transaction.reason(), turn.size());
-                turn.applied(revision);
+                LOG.info("revision {}: {} ({} changes)", revision, transaction.reason(), iteration.size());
+                iteration.applied(revision);
             }
             case ProposalOutcome.Refused(var why) -> {
                 return Optional.of(why);
             }
             case ProposalOutcome.Stale(var expected, var actual) ->
-                lose(turn, "another leader wrote revision " + actual + " where " + expected + " was expected");
-            case ProposalOutcome.NotLeader() -> lose(turn, "this manager is no longer the leader");
-            case ProposalOutcome.Unknown(var why) -> lose(turn, why);
+                lose(iteration, "another leader wrote revision " + actual + " where " + expected + " was expected");
+            case ProposalOutcome.NotLeader() -> lose(iteration, "this manager is no longer the leader");
+            case ProposalOutcome.Unknown(var why) -> lose(iteration, why);
         }
         return Optional.empty();
     }
 
-    private void lose(Turn turn, String why) {
+    private void lose(LoopIteration iteration, String why) {
         LOG.warn("stepping down as leader in term {}: {}", term, why);
         lost = true;
-        turn.unknown(why);
+        iteration.unknown(why);
     }
 
     private void halve(List<Message> messages, String why) {
@@ -347,16 +354,16 @@ final class Leadership {
     }
 
     private static void refuse(Message message, String why) {
-        if (message instanceof Message.Ask<?> ask) {
+        if (message instanceof Message.Submission<?> submission) {
             LOG.warn(
                     "the Raft log rejected the request \"{}\": {}",
-                    ask.request().reason(),
+                    submission.request().reason(),
                     why);
-            RequestPlanner.refuse(ask, Refusal.of(Refusal.Kind.INVALID, why));
+            RequestPlanner.refuse(submission, Refusal.of(Refusal.Kind.INVALID, why));
             return;
         }
-        if (message instanceof Message.OfNode said) {
-            LOG.warn("dropping a report from node {} because the Raft log rejected it: {}", said.node(), why);
+        if (message instanceof Message.OfNode text) {
+            LOG.warn("dropping a report from node {} because the Raft log rejected it: {}", text.node(), why);
         }
         if (message instanceof Message.Reported reported) {
             reported.taken().run();

@@ -21,7 +21,8 @@ public sealed interface Message {
         NodeId node();
     }
 
-    record Ask<T>(Request<T> request, CompletableFuture<Outcome<T>> outcome, Principal principal) implements Message {}
+    record Submission<T>(Request<T> request, CompletableFuture<Outcome<T>> outcome, Principal principal)
+            implements Message {}
 
     /** The latest statuses of a node's tasks. {@code taken} runs once they have been committed or discarded. */
     record Reported(NodeId node, SortedMap<TaskKey, Status> statuses, Runnable taken) implements OfNode {
@@ -55,7 +56,7 @@ public sealed interface Message {
     record SessionEnded(NodeId node, long session, Optional<Duration> back, Duration silence) implements OfNode {}
 
     /** The result of probing the port of a node that has no session. */
-    record Probed(NodeId node, ProbeResult answer) implements OfNode {}
+    record Probed(NodeId node, ProbeResult result) implements OfNode {}
 
     /**
      * A node has applied a revision to its DNS and load balancing.

@@ -25,7 +25,7 @@ import java.util.TreeMap;
  */
 final class NodeLiveness {
     private final Instant since;
-    private final Map<NodeId, LivenessRecord> seats = new HashMap<>();
+    private final Map<NodeId, LivenessRecord> records = new HashMap<>();
 
     /** When a probe last reached the daemon of each node. */
     private final Map<NodeId, Instant> reached = new HashMap<>();
@@ -33,8 +33,8 @@ final class NodeLiveness {
     /** When a node last opened its first session of this term. */
     private Instant lastConnected;
 
-    /** The reconciler's view of {@link #seats}. Kept sorted, because it is copied for every turn. */
-    private final SortedMap<NodeId, Observed.NodeSight> sights = new TreeMap<>();
+    /** The reconciler's view of {@link #records}. Kept sorted, because it is copied for every turn. */
+    private final SortedMap<NodeId, Observed.NodeSight> observations = new TreeMap<>();
 
     /**
      * The leader's liveness record for a node.
@@ -42,7 +42,7 @@ final class NodeLiveness {
      * @param session the latest session, or 0 for none
      * @param back the time within which the daemon said it would return; zero if the node is leaving
      * @param probe the latest probe result, while there is no session
-     * @param heard when the last message from the node was received
+     * @param lastContact when the last message from the node was received
      * @param lived when the host was last known to be up
      */
     private record LivenessRecord(
@@ -50,16 +50,16 @@ final class NodeLiveness {
             boolean connected,
             Optional<Duration> back,
             Optional<ProbeResult> probe,
-            Instant heard,
+            Instant lastContact,
             Instant lived,
             Revision applied) {
-        LivenessRecord probed(ProbeResult answer, Instant now) {
-            var life = answer == ProbeResult.REFUSED ? now : lived;
-            return new LivenessRecord(session, connected, back, Optional.of(answer), heard, life, applied);
+        LivenessRecord probed(ProbeResult result, Instant now) {
+            var life = result == ProbeResult.REFUSED ? now : lived;
+            return new LivenessRecord(session, connected, back, Optional.of(result), lastContact, life, applied);
         }
 
-        LivenessRecord following(Revision revision) {
-            return new LivenessRecord(session, connected, back, probe, heard, lived, revision);
+        LivenessRecord withApplied(Revision revision) {
+            return new LivenessRecord(session, connected, back, probe, lastContact, lived, revision);
         }
     }
 
@@ -69,7 +69,7 @@ final class NodeLiveness {
     }
 
     void joined(NodeId node, long session, Instant now) {
-        var known = seats.get(node);
+        var known = records.get(node);
         if (known == null || known.session == 0) {
             lastConnected = now;
         }
@@ -79,62 +79,64 @@ final class NodeLiveness {
     /**
      * Records the end of a session. It is ignored if it arrives after the start of a later session.
      *
-     * @param heard when the last message from the node was received
+     * @param lastContact when the last message from the node was received
      * @return the deadline for the node's return, if it said that it would return
      */
-    Optional<Instant> parted(NodeId node, long session, Optional<Duration> back, Instant heard) {
-        var seat = seats.get(node);
-        if (seat == null || seat.session != session) {
+    Optional<Instant> parted(NodeId node, long session, Optional<Duration> back, Instant lastContact) {
+        var liveness = records.get(node);
+        if (liveness == null || liveness.session != session) {
             return Optional.empty();
         }
         var time = back.map(NodeLiveness::granted);
-        record(node, new LivenessRecord(session, false, time, Optional.empty(), heard, heard, seat.applied));
-        return time.filter(Duration::isPositive).map(heard::plus);
+        record(
+                node,
+                new LivenessRecord(session, false, time, Optional.empty(), lastContact, lastContact, liveness.applied));
+        return time.filter(Duration::isPositive).map(lastContact::plus);
     }
 
-    private static Duration granted(Duration asked) {
-        if (asked.isNegative()) {
+    private static Duration granted(Duration requested) {
+        if (requested.isNegative()) {
             return Duration.ZERO;
         }
-        return asked.compareTo(Limits.GOODBYE_GRACE) < 0 ? asked : Limits.GOODBYE_GRACE;
+        return requested.compareTo(Limits.GOODBYE_GRACE) < 0 ? requested : Limits.GOODBYE_GRACE;
     }
 
     /**
      * Records a probe of a node without a session. A new leader may have no record of the node yet, although its daemon
      * is stopped.
      */
-    void probed(NodeId node, ProbeResult answer, Instant now) {
-        var seat = seats.getOrDefault(
+    void probed(NodeId node, ProbeResult result, Instant now) {
+        var liveness = records.getOrDefault(
                 node, new LivenessRecord(0, false, Optional.empty(), Optional.empty(), since, since, Revision.ZERO));
-        if (!seat.connected) {
-            record(node, seat.probed(answer, now));
-            if (answer == ProbeResult.OPENED) {
+        if (!liveness.connected) {
+            record(node, liveness.probed(result, now));
+            if (result == ProbeResult.OPENED) {
                 reached.put(node, now);
             }
         }
     }
 
-    void followed(NodeId node, Revision revision) {
-        var seat = seats.get(node);
-        if (seat != null && seat.applied.compareTo(revision) < 0) {
-            record(node, seat.following(revision));
+    void revisionApplied(NodeId node, Revision revision) {
+        var liveness = records.get(node);
+        if (liveness != null && liveness.applied.compareTo(revision) < 0) {
+            record(node, liveness.withApplied(revision));
         }
     }
 
     /** Returns the revision that a node has applied, or empty if it has no session. */
     Optional<Revision> applied(NodeId node) {
-        return Optional.ofNullable(seats.get(node))
+        return Optional.ofNullable(records.get(node))
                 .filter(LivenessRecord::connected)
                 .map(LivenessRecord::applied);
     }
 
-    private void record(NodeId node, LivenessRecord seat) {
-        seats.put(node, seat);
-        sights.put(node, new Observed.NodeSight(seat.connected, seat.applied, seat.heard));
+    private void record(NodeId node, LivenessRecord liveness) {
+        records.put(node, liveness);
+        observations.put(node, new Observed.NodeSight(liveness.connected, liveness.applied, liveness.lastContact));
     }
 
     Observed observed(Instant now) {
-        return new Observed(now, since, sights);
+        return new Observed(now, since, observations);
     }
 
     /**
@@ -147,13 +149,13 @@ final class NodeLiveness {
             if (changes.size() == NodeLimits.CHANGED_PER_TURN) {
                 break;
             }
-            var seat = seat(node);
-            boolean connected = seat.map(LivenessRecord::connected).orElse(false);
+            var liveness = recordOf(node);
+            boolean connected = liveness.map(LivenessRecord::connected).orElse(false);
             if (connected && node.status().state() != Node.State.READY) {
                 changes.add(put(node, Node.State.READY, "", now));
             } else if (!connected
                     && node.status().state() != Node.State.DOWN
-                    && !now.isBefore(downAt(state, node, seat))) {
+                    && !now.isBefore(downAt(state, node, liveness))) {
                 changes.add(put(node, Node.State.DOWN, "no session with its daemon", now));
             }
         }
@@ -165,13 +167,13 @@ final class NodeLiveness {
         return state.nodes()
                 .values()
                 .filter(node -> node.status().state() != Node.State.DOWN)
-                .filter(node -> !seat(node).map(LivenessRecord::connected).orElse(false))
-                .map(node -> downAt(state, node, seat(node)))
+                .filter(node -> !recordOf(node).map(LivenessRecord::connected).orElse(false))
+                .map(node -> downAt(state, node, recordOf(node)))
                 .min(Instant::compareTo);
     }
 
-    private Optional<LivenessRecord> seat(Node node) {
-        return Optional.ofNullable(seats.get(node.id()));
+    private Optional<LivenessRecord> recordOf(Node node) {
+        return Optional.ofNullable(records.get(node.id()));
     }
 
     /**
@@ -179,34 +181,38 @@ final class NodeLiveness {
      * its host becomes unreachable. A daemon that vanished unannounced gets a grace period only while its host refuses
      * connections to the port, which shows that the host is up.
      */
-    private Instant downAt(ClusterState state, Node node, Optional<LivenessRecord> seat) {
-        boolean met = seat.map(known -> known.session > 0).orElse(false);
-        var heard = met ? seat.orElseThrow().heard : later(node.createdAt(), since);
-        var back = seat.flatMap(LivenessRecord::back);
+    private Instant downAt(ClusterState state, Node node, Optional<LivenessRecord> liveness) {
+        boolean met = liveness.map(known -> known.session > 0).orElse(false);
+        var lastContact = met ? liveness.orElseThrow().lastContact : later(node.createdAt(), since);
+        var back = liveness.flatMap(LivenessRecord::back);
         if (back.map(Duration::isZero).orElse(false)) {
-            return heard;
+            return lastContact;
         }
         var usual = usual(state, met);
         var silent = later(
-                later(heard, seat.map(LivenessRecord::lived).orElse(heard)).plus(usual),
+                later(lastContact, liveness.map(LivenessRecord::lived).orElse(lastContact))
+                        .plus(usual),
                 reconnectedBy(state, node, usual));
         // A shutdown announced to the previous leader still applies.
-        var goodbye = back.map(heard::plus).or(node.status()::backBy);
+        var goodbye = back.map(lastContact::plus).or(node.status()::backBy);
         var unknown = goodbye.isPresent() ? ProbeResult.OPENED : ProbeResult.SILENCE;
         // A running daemon that has not connected to this leader yet is still searching for it.
-        boolean looking = !met && seat.flatMap(LivenessRecord::probe).isPresent();
-        return switch (seat.flatMap(LivenessRecord::probe).orElse(unknown)) {
+        boolean probing = !met && liveness.flatMap(LivenessRecord::probe).isPresent();
+        return switch (liveness.flatMap(LivenessRecord::probe).orElse(unknown)) {
             case SILENCE -> silent;
             case OPENED ->
                 later(
                         later(silent, goodbye.orElse(silent)),
-                        looking
+                        probing
                                 ? later(
-                                        heard.plus(NodeLimits.meetLeader(
+                                        lastContact.plus(NodeLimits.meetLeader(
                                                 state.nodes().size())),
                                         waveEnd(state))
-                                : heard);
-            case REFUSED -> later(heard.plus(usual), later(heard.plus(LoopLimits.DAEMON_GRACE), goodbye.orElse(heard)));
+                                : lastContact);
+            case REFUSED ->
+                later(
+                        lastContact.plus(usual),
+                        later(lastContact.plus(LoopLimits.DAEMON_GRACE), goodbye.orElse(lastContact)));
         };
     }
 
@@ -218,7 +224,7 @@ final class NodeLiveness {
         if (state.nodes().size() < NodeLimits.LARGE_CLUSTER) {
             return since;
         }
-        if (seat(node).flatMap(LivenessRecord::probe).orElse(ProbeResult.OPENED) == ProbeResult.OPENED) {
+        if (recordOf(node).flatMap(LivenessRecord::probe).orElse(ProbeResult.OPENED) == ProbeResult.OPENED) {
             return waveEnd(state);
         }
         var last = reached.get(node.id());

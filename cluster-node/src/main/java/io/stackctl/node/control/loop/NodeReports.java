@@ -39,12 +39,12 @@ final class NodeReports {
      * downgraded sends its full description right afterward. Keep the known values until then, or every new session
      * would briefly disconnect the node from the overlay networks.
      */
-    private static Node.Description greeted(Node.Description known, Node.Description said) {
-        return said.dataPath().isEmpty() && said.formats() >= known.formats()
-                ? said.with(known.dataPath())
+    private static Node.Description greeted(Node.Description known, Node.Description reported) {
+        return reported.dataPath().isEmpty() && reported.formats() >= known.formats()
+                ? reported.with(known.dataPath())
                         .withServiceAddresses(known.serviceAddresses())
                         .with(known.networks())
-                : said;
+                : reported;
     }
 
     /**

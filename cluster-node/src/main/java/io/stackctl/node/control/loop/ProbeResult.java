@@ -44,10 +44,10 @@ public enum ProbeResult {
             var calls = addresses.stream()
                     .<Callable<ProbeResult>>map(address -> () -> on(address))
                     .toList();
-            var answers = threads.invokeAll(calls, LoopLimits.PROBE.toMillis(), TimeUnit.MILLISECONDS);
+            var results = threads.invokeAll(calls, LoopLimits.PROBE.toMillis(), TimeUnit.MILLISECONDS);
             return IntStream.range(0, addresses.size())
-                    .filter(index -> answers.get(index).state() == Future.State.SUCCESS
-                            && answers.get(index).resultNow() == OPENED)
+                    .filter(index -> results.get(index).state() == Future.State.SUCCESS
+                            && results.get(index).resultNow() == OPENED)
                     .mapToObj(addresses::get)
                     .toList();
         } catch (InterruptedException e) {

@@ -39,10 +39,10 @@ public final class Publisher implements Store.Listener {
     private final ControlLoop loop;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition moved = lock.newCondition();
-    private volatile Pictures pictures = Pictures.of(ClusterState.EMPTY);
+    private volatile Pictures nodeStates = Pictures.of(ClusterState.EMPTY);
     private final Comparisons comparisons = new ComparisonCache();
 
-    /** Written before {@link #pictures}, so it covers at least the revision that a reader has seen. */
+    /** Written before {@link #nodeStates}, so it covers at least the revision that a reader has seen. */
     private volatile LastChanges lastChanges = LastChanges.everything(Revision.ZERO);
 
     private volatile List<String> managers = List.of();
@@ -50,7 +50,7 @@ public final class Publisher implements Store.Listener {
     private volatile boolean closed;
     private final ContainedNodeStates derived;
 
-    /** False while {@link #pictures} holds only the state: in safe mode, or after a bug that belongs to no service. */
+    /** False while {@link #nodeStates} holds only the state: in safe mode, or after a bug that belongs to no service. */
     private volatile boolean assigning;
 
     /** Used only by the store's thread. */
@@ -62,7 +62,7 @@ public final class Publisher implements Store.Listener {
         this.assigning = !loop.inSafeMode();
     }
 
-    /** Whether {@link #pictures} may be sent to nodes. Check this after reading them. */
+    /** Whether {@link #nodeStates} may be sent to nodes. Check this after reading them. */
     public boolean assigning() {
         return assigning;
     }
@@ -72,8 +72,8 @@ public final class Publisher implements Store.Listener {
     }
 
     /** The latest state, with the desired node states derived from it. */
-    public Pictures pictures() {
-        return pictures;
+    public Pictures nodeStates() {
+        return nodeStates;
     }
 
     /** The shared cache for computing the changes between two desired node states. */
@@ -81,7 +81,7 @@ public final class Publisher implements Store.Listener {
         return comparisons;
     }
 
-    /** Whether the node's desired state may have changed since {@code known}. Check this after reading {@link #pictures}. */
+    /** Whether the node's desired state may have changed since {@code known}. Check this after reading {@link #nodeStates}. */
     public boolean changedSince(NodePicture known) {
         return lastChanges.concern(known);
     }
@@ -92,7 +92,7 @@ public final class Publisher implements Store.Listener {
     }
 
     public ClusterState state() {
-        return pictures.state();
+        return nodeStates.state();
     }
 
     /**
@@ -104,20 +104,20 @@ public final class Publisher implements Store.Listener {
         long left = limit.toNanos();
         lock.lockInterruptibly();
         try {
-            while (!closed && left > 0 && pictures.state().revision().compareTo(seen) <= 0) {
+            while (!closed && left > 0 && nodeStates.state().revision().compareTo(seen) <= 0) {
                 left = moved.awaitNanos(Math.min(left, TimeUnit.MINUTES.toNanos(1)));
             }
         } finally {
             lock.unlock();
         }
-        return pictures;
+        return nodeStates;
     }
 
     /**
      * Whether to delay sending the latest revision to this node slightly. Traffic is routed to a new task only after
      * its own node is ready to accept it, so that node gets the revision first: the other nodes are waiting for it.
      */
-    public boolean givesWay(NodeId node) {
+    public boolean shouldDelay(NodeId node) {
         var now = entering;
         return !now.urgent() && !now.tasks().isEmpty() && !now.tasks().containsValue(node);
     }
@@ -135,11 +135,11 @@ public final class Publisher implements Store.Listener {
         Entering next(ClusterState after, List<Change> changes) {
             var next = new HashMap<TaskKey, NodeId>();
             var candidates = new HashSet<>(tasks.keySet());
-            boolean away = false;
+            boolean absent = false;
             for (var change : changes) {
                 if (change instanceof Change.PutTask(var task)) {
                     candidates.add(task.key());
-                    away |= !(task.serving() instanceof Serving.Pending) && !(task.serving() instanceof Serving.In);
+                    absent |= !(task.serving() instanceof Serving.Pending) && !(task.serving() instanceof Serving.In);
                 }
             }
             for (var key : candidates) {
@@ -149,7 +149,7 @@ public final class Publisher implements Store.Listener {
                         .flatMap(Task::node)
                         .ifPresent(node -> next.put(key, node));
             }
-            return new Entering(next, away);
+            return new Entering(next, absent);
         }
     }
 
@@ -161,11 +161,11 @@ public final class Publisher implements Store.Listener {
     public void applied(ClusterState before, ClusterState after, Transaction transaction) {
         if (assigning) {
             entering = entering.next(after, transaction.changes());
-            var next = derived.next(pictures, after, transaction.changes());
+            var next = derived.next(nodeStates, after, transaction.changes());
             publish(
                     after,
                     next,
-                    next.map(found -> lastChanges.next(pictures, found))
+                    next.map(found -> lastChanges.next(nodeStates, found))
                             .orElseGet(() -> LastChanges.everything(after.revision())));
         } else {
             publish(after, Optional.empty());
@@ -208,15 +208,15 @@ public final class Publisher implements Store.Listener {
     /** A follower does not need desired node states, so only a leader that cannot compute them must stop. */
     private void publish(ClusterState state, Optional<Pictures> next, LastChanges changes) {
         lastChanges = changes;
-        if (!state.nodes().equals(pictures.state().nodes())) {
+        if (!state.nodes().equals(nodeStates.state().nodes())) {
             managers = ManagerAddresses.of(state);
         }
         if (next.isPresent()) {
-            pictures = next.get();
+            nodeStates = next.get();
             assigning = true;
         } else {
             assigning = false;
-            pictures = PartialPictures.withoutViews(state);
+            nodeStates = PartialPictures.withoutViews(state);
             derived.generalBug().filter(_ -> leading).ifPresent(bug -> loop.fail(bug.fatal(Activity.PUBLISH)));
         }
         wake();
@@ -233,7 +233,7 @@ public final class Publisher implements Store.Listener {
 
     private void hand(Message message) {
         try {
-            loop.tell(message);
+            loop.post(message);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

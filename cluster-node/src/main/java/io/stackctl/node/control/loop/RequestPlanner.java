@@ -33,48 +33,55 @@ final class RequestPlanner {
     }
 
     /** Responds to the retry of a request that was applied before. */
-    <T> void repeat(Message.Ask<T> ask, Answered answered) {
-        respond(ask, () -> ask.request().again(answered));
+    <T> void repeat(Message.Submission<T> submission, Answered result) {
+        respond(submission, () -> submission.request().again(result));
     }
 
-    <T> void plan(Message.Ask<T> ask, Turn turn, Request.Context context) {
-        if (safeMode.filter(mode -> !mode.permits(ask.request())).isPresent()) {
-            refuse(ask, Refusal.of(Refusal.Kind.CONFLICT, SAFE_MODE));
+    <T> void plan(Message.Submission<T> submission, LoopIteration iteration, Request.Context context) {
+        if (safeMode.filter(mode -> !mode.permits(submission.request())).isPresent()) {
+            refuse(submission, Refusal.of(Refusal.Kind.CONFLICT, SAFE_MODE));
             return;
         }
-        Bug.in(() -> add(ask, turn, context)).ifPresent(bug -> fail(ask, "nothing was changed", bug));
+        Bug.in(() -> add(submission, iteration, context))
+                .ifPresent(bug -> fail(submission, "nothing was changed", bug));
     }
 
-    private <T> void add(Message.Ask<T> ask, Turn turn, Request.Context context) {
-        var request = ask.request();
-        switch (request.plan(turn.draft(), context)) {
-            case Request.Planned.Refused<T>(var refusal) -> refuse(ask, refusal);
+    private <T> void add(Message.Submission<T> submission, LoopIteration iteration, Request.Context context) {
+        var request = submission.request();
+        switch (request.plan(iteration.draft(), context)) {
+            case Request.Planned.Refused<T>(var refusal) -> refuse(submission, refusal);
             case Request.Planned.Accepted<T>(var changes, var reply) ->
-                PolicyRefusals.ofRequest(ask.principal(), turn.draft(), changes)
-                        .or(() -> budget.refusal(turn.draft(), changes))
-                        .or(() -> ImageCatalog.refusal(turn.draft(), changes)
+                PolicyRefusals.ofRequest(submission.principal(), iteration.draft(), changes)
+                        .or(() -> budget.refusal(iteration.draft(), changes))
+                        .or(() -> ImageCatalog.refusal(iteration.draft(), changes)
                                 .map(why -> Refusal.of(Refusal.Kind.INVALID, why)))
-                        .ifPresentOrElse(refusal -> refuse(ask, refusal), () -> accept(ask, turn, changes, reply));
+                        .ifPresentOrElse(
+                                refusal -> refuse(submission, refusal),
+                                () -> accept(submission, iteration, changes, reply));
         }
     }
 
-    private <T> void accept(Message.Ask<T> ask, Turn turn, List<Change> changes, Function<Revision, T> reply) {
-        var id = ask.request().id();
-        var reason = ask.request().reason();
-        var caller = ask.principal().name();
-        turn.add(reason, SpecPolicy.withScope(ask.principal().grant(), turn.draft(), changes), caller);
-        turn.answer(id);
-        turn.whenDone((revision, why) -> {
+    private <T> void accept(
+            Message.Submission<T> submission,
+            LoopIteration iteration,
+            List<Change> changes,
+            Function<Revision, T> reply) {
+        var id = submission.request().id();
+        var reason = submission.request().reason();
+        var caller = submission.principal().name();
+        iteration.add(reason, SpecPolicy.withScope(submission.principal().grant(), iteration.draft(), changes), caller);
+        iteration.recordResult(id);
+        iteration.whenDone((revision, why) -> {
             if (revision == null) {
-                ask.outcome().complete(new Outcome.Unknown<>(why));
+                submission.outcome().complete(new Outcome.Unknown<>(why));
             } else {
                 if (!caller.isEmpty() && !changes.isEmpty()) {
                     AuditLog.changed(caller, reason, revision.value());
                 }
-                respond(ask, () -> reply.apply(revision));
+                respond(submission, () -> reply.apply(revision));
             }
         });
-        liftQuarantines(ask.request(), turn.draft(), changes);
+        liftQuarantines(submission.request(), iteration.draft(), changes);
     }
 
     /** A workload that an operator has changed gets a new attempt. If the bug persists, it is quarantined again. */
@@ -88,24 +95,26 @@ final class RequestPlanner {
         }
     }
 
-    private <T> void respond(Message.Ask<T> ask, Supplier<T> reply) {
-        Bug.in(() -> ask.outcome().complete(new Outcome.Done<>(reply.get())))
-                .ifPresent(bug -> fail(ask, "the change was applied, but the response could not be built", bug));
+    private <T> void respond(Message.Submission<T> submission, Supplier<T> reply) {
+        Bug.in(() -> submission.outcome().complete(new Outcome.Done<>(reply.get())))
+                .ifPresent(bug -> fail(submission, "the change was applied, but the response could not be built", bug));
     }
 
-    private void fail(Message.Ask<?> ask, String effect, Bug bug) {
-        quarantines.record(Activity.REQUEST, reason(ask), bug);
-        refuse(ask, Refusal.of(Refusal.Kind.INTERNAL, effect + ": " + bug.forClient()));
+    private void fail(Message.Submission<?> submission, String effect, Bug bug) {
+        quarantines.record(Activity.REQUEST, reason(submission), bug);
+        refuse(submission, Refusal.of(Refusal.Kind.INTERNAL, effect + ": " + bug.forClient()));
     }
 
-    private static String reason(Message.Ask<?> ask) {
-        return Bug.attempt(ask.request()::reason, _ -> ask.request().getClass().getSimpleName());
+    private static String reason(Message.Submission<?> submission) {
+        return Bug.attempt(
+                submission.request()::reason,
+                _ -> submission.request().getClass().getSimpleName());
     }
 
-    static <T> void refuse(Message.Ask<T> ask, Refusal refusal) {
-        if (!ask.principal().name().isEmpty()) {
-            AuditLog.refused(ask.principal().name(), reason(ask), refusal.auditText());
+    static <T> void refuse(Message.Submission<T> submission, Refusal refusal) {
+        if (!submission.principal().name().isEmpty()) {
+            AuditLog.refused(submission.principal().name(), reason(submission), refusal.auditText());
         }
-        ask.outcome().complete(new Outcome.Refused<>(refusal));
+        submission.outcome().complete(new Outcome.Refused<>(refusal));
     }
 }

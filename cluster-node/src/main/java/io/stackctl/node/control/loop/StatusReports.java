@@ -62,7 +62,7 @@ public final class StatusReports {
         return volumes;
     }
 
-    private static String cut(String words) {
-        return Strings.atMost(words, Limits.MESSAGE_LENGTH);
+    private static String cut(String text) {
+        return Strings.atMost(text, Limits.MESSAGE_LENGTH);
     }
 }

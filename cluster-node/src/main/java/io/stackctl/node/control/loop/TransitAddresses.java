@@ -20,19 +20,19 @@ final class TransitAddresses {
             return List.of();
         }
         var range = state.settings().dataPathRange();
-        var needy = state.nodes()
+        var withoutAddress = state.nodes()
                 .values()
                 .filter(node -> node.transit().filter(range::contains).isEmpty()
                         && node.description().dataPath().isPresent())
                 .toList();
-        if (needy.isEmpty()) {
+        if (withoutAddress.isEmpty()) {
             return List.of();
         }
         var taken = new TreeSet<Ipv4Address>();
         state.nodes().forEach(node -> node.transit().ifPresent(taken::add));
         var changes = new ArrayList<Change>();
         var address = range.first();
-        for (var node : needy) {
+        for (var node : withoutAddress) {
             while (!taken.add(address)) {
                 address = address.plus(1);
             }

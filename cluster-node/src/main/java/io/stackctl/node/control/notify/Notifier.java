@@ -81,10 +81,10 @@ public final class Notifier implements AutoCloseable {
         if (now.isEmpty() || current.webhooks().isEmpty()) {
             return limits.poll();
         }
-        long begun = System.nanoTime();
+        long startedAt = System.nanoTime();
         var problems = Problems.of(current, now.get());
         long pause = Math.min(
-                (System.nanoTime() - begun) * PAUSE_PER_WORK, limits.poll().toNanos() * 10);
+                (System.nanoTime() - startedAt) * PAUSE_PER_WORK, limits.poll().toNanos() * 10);
         var at = Instant.now();
         for (var webhook : current.webhooks()) {
             if (!NotificationQueue.updated(webhook, problems, at, () -> "").equals(webhook)) {
@@ -170,7 +170,7 @@ public final class Notifier implements AutoCloseable {
 
     private boolean commit(RequestId id, String name, BiFunction<Webhook, Ids, Webhook> change) {
         try {
-            return Replies.await(loop.ask(new WebhookRequests.Advance(id, name, change)));
+            return Replies.await(loop.submit(new WebhookRequests.Advance(id, name, change)));
         } catch (StatusException notCommitted) {
             LOG.debug("the notifications of webhook {} are postponed: {}", name, notCommitted.getMessage());
         } catch (InterruptedException _) {

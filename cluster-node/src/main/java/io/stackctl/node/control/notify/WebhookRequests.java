@@ -48,7 +48,7 @@ final class WebhookRequests {
         }
 
         @Override
-        public Boolean again(Answered answered) {
+        public Boolean again(Answered result) {
             return true;
         }
     }
@@ -74,7 +74,7 @@ final class WebhookRequests {
         }
 
         @Override
-        public List<String> again(Answered answered) {
+        public List<String> again(Answered result) {
             return List.of();
         }
     }
@@ -95,7 +95,7 @@ final class WebhookRequests {
         }
 
         @Override
-        public Boolean again(Answered answered) {
+        public Boolean again(Answered result) {
             return true;
         }
     }

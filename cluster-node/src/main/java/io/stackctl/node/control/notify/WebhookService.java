@@ -38,7 +38,7 @@ public final class WebhookService extends WebhooksGrpc.WebhooksImplBase {
 
     @Override
     public void addWebhook(AddWebhookRequest request, StreamObserver<AddWebhookReply> observer) {
-        Replies.answer(observer, () -> {
+        Replies.respond(observer, () -> {
             var name = request.getName();
             refuseIf(Webhook.nameProblem(name).or(() -> WebhookUrl.problem(request.getUrl())));
             var state = publisher.state();
@@ -47,14 +47,14 @@ public final class WebhookService extends WebhooksGrpc.WebhooksImplBase {
             }
             var webhook = Webhook.of(
                     name, WebhookCodec.type(request.getType()), WebhookSender.seal(state, name, request.getUrl()));
-            Replies.await(loop.ask(new WebhookRequests.Add(new RequestId(request.getRequestId()), webhook)));
+            Replies.await(loop.submit(new WebhookRequests.Add(new RequestId(request.getRequestId()), webhook)));
             return AddWebhookReply.getDefaultInstance();
         });
     }
 
     @Override
     public void listWebhooks(ListWebhooksRequest request, StreamObserver<ListWebhooksReply> observer) {
-        Replies.answer(observer, () -> {
+        Replies.respond(observer, () -> {
             var reply = ListWebhooksReply.newBuilder();
             publisher
                     .state()
@@ -67,13 +67,13 @@ public final class WebhookService extends WebhooksGrpc.WebhooksImplBase {
 
     @Override
     public void removeWebhooks(RemoveContentsRequest request, StreamObserver<RemoveContentsReply> observer) {
-        Replies.answer(observer, () -> {
+        Replies.respond(observer, () -> {
             var names = request.getNamesOrIdsList();
             for (var name : names) {
                 refuseIf(Webhook.nameProblem(name));
             }
-            var unknown =
-                    Replies.await(loop.ask(new WebhookRequests.Remove(new RequestId(request.getRequestId()), names)));
+            var unknown = Replies.await(
+                    loop.submit(new WebhookRequests.Remove(new RequestId(request.getRequestId()), names)));
             var reply = RemoveContentsReply.newBuilder();
             for (var name : names) {
                 var result = RemovedContentMessage.newBuilder().setNameOrId(name);
@@ -85,7 +85,7 @@ public final class WebhookService extends WebhooksGrpc.WebhooksImplBase {
 
     @Override
     public void testWebhook(TestWebhookRequest request, StreamObserver<TestWebhookReply> observer) {
-        Replies.answer(observer, () -> {
+        Replies.respond(observer, () -> {
             var name = request.getName();
             refuseIf(Webhook.nameProblem(name));
             var state = publisher.state();

@@ -61,7 +61,7 @@ final class FederationRequests {
         }
 
         @Override
-        public Boolean again(Answered answered) {
+        public Boolean again(Answered result) {
             return true;
         }
     }
@@ -99,7 +99,7 @@ final class FederationRequests {
         }
 
         @Override
-        public List<String> again(Answered answered) {
+        public List<String> again(Answered result) {
             return List.of();
         }
     }
@@ -168,7 +168,7 @@ final class FederationRequests {
         }
 
         @Override
-        public Boolean again(Answered answered) {
+        public Boolean again(Answered result) {
             return true;
         }
     }

@@ -66,7 +66,7 @@ public final class TokenExchangeService extends TokenExchangeGrpc.TokenExchangeI
 
     @Override
     public void exchangeToken(ExchangeTokenRequest request, StreamObserver<IssueClientCertificateReply> observer) {
-        Replies.answer(observer, () -> {
+        Replies.respond(observer, () -> {
             if (!running.tryAcquire()) {
                 throw Status.UNAVAILABLE
                         .withDescription("too many token exchanges are in progress; try again")
@@ -126,7 +126,7 @@ public final class TokenExchangeService extends TokenExchangeGrpc.TokenExchangeI
         var named = Principal.named(Context.current(), "oidc:" + client.name());
         var previous = named.attach();
         try {
-            Replies.await(loop.ask(exchange));
+            Replies.await(loop.submit(exchange));
         } finally {
             named.detach(previous);
         }

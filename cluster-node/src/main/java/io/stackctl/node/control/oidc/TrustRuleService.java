@@ -31,7 +31,7 @@ public final class TrustRuleService extends TrustRulesGrpc.TrustRulesImplBase {
 
     @Override
     public void addTrustRule(AddTrustRuleRequest request, StreamObserver<AddTrustRuleReply> observer) {
-        Replies.answer(observer, () -> {
+        Replies.respond(observer, () -> {
             var rule = FederationCodec.rule(
                     request.hasRuleWithEventOrWorkflow() ? request.getRuleWithEventOrWorkflow() : request.getRule());
             var problem =
@@ -39,7 +39,7 @@ public final class TrustRuleService extends TrustRulesGrpc.TrustRulesImplBase {
             if (problem.isPresent()) {
                 throw Status.INVALID_ARGUMENT.withDescription(problem.get()).asException();
             }
-            Replies.await(loop.ask(new FederationRequests.AddRule(new RequestId(request.getRequestId()), rule)));
+            Replies.await(loop.submit(new FederationRequests.AddRule(new RequestId(request.getRequestId()), rule)));
             return AddTrustRuleReply.newBuilder()
                     .setRootDigest(JoinToken.digestInHex(
                             Certificates.trust(publisher.state()).root()))
@@ -49,7 +49,7 @@ public final class TrustRuleService extends TrustRulesGrpc.TrustRulesImplBase {
 
     @Override
     public void listTrustRules(ListTrustRulesRequest request, StreamObserver<ListTrustRulesReply> observer) {
-        Replies.answer(
+        Replies.respond(
                 observer,
                 () -> ListTrustRulesReply.newBuilder()
                         .addAllRules(Certificates.trust(publisher.state()).federation().rules().stream()
@@ -60,10 +60,10 @@ public final class TrustRuleService extends TrustRulesGrpc.TrustRulesImplBase {
 
     @Override
     public void removeTrustRules(RemoveContentsRequest request, StreamObserver<RemoveContentsReply> observer) {
-        Replies.answer(observer, () -> {
+        Replies.respond(observer, () -> {
             var names = request.getNamesOrIdsList();
             var unknown = Replies.await(
-                    loop.ask(new FederationRequests.RemoveRules(new RequestId(request.getRequestId()), names)));
+                    loop.submit(new FederationRequests.RemoveRules(new RequestId(request.getRequestId()), names)));
             var reply = RemoveContentsReply.newBuilder();
             for (var name : names) {
                 var result = RemovedContentMessage.newBuilder().setNameOrId(name);

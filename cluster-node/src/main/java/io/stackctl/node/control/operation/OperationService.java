@@ -35,21 +35,21 @@ public final class OperationService extends OperationsGrpc.OperationsImplBase {
 
     @Override
     public void operate(OperateRequest message, StreamObserver<OperateReply> observer) {
-        Replies.answer(observer, () -> {
+        Replies.respond(observer, () -> {
             var request = new OperateServices(
                     new RequestId(message.getRequestId()),
                     OperationCodec.fromMessage(message.getOperation()),
                     message.getNamesList());
-            return reply(Replies.await(loop.ask(request)), request.names(), publisher.state());
+            return reply(Replies.await(loop.submit(request)), request.names(), publisher.state());
         });
     }
 
     @Override
     public void rebalance(RebalanceRequest message, StreamObserver<RebalanceReply> observer) {
-        Replies.answer(observer, () -> {
+        Replies.respond(observer, () -> {
             var request = new RebalanceServices(
                     new RequestId(message.getRequestId()), message.getNamesList(), message.getDryRun());
-            var done = Replies.await(loop.ask(request));
+            var done = Replies.await(loop.submit(request));
             var reply = RebalanceReply.newBuilder()
                     .setRevision(done.revision().value())
                     .addAllStaying(done.staying());

@@ -11,7 +11,7 @@ import io.stackctl.spec.DockerSocket;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.ServiceSpec;
-import io.stackctl.wire.proto.HostQuestion;
+import io.stackctl.wire.proto.HostQuery;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -127,17 +127,17 @@ public final class BindCheck {
             one.nodes.forEach(node ->
                     paths.computeIfAbsent(node.id(), _ -> new TreeSet<>()).addAll(one.sources));
         }
-        var questions = new TreeMap<NodeId, HostQuestion>();
-        paths.forEach((node, sources) -> questions.put(
+        var queries = new TreeMap<NodeId, HostQuery>();
+        paths.forEach((node, sources) -> queries.put(
                 node,
-                HostQuestion.newBuilder()
+                HostQuery.newBuilder()
                         .addAllPaths(sources.stream()
                                 .filter(source -> source.length() <= SurveyLimits.PATH_LENGTH)
                                 .limit(SurveyLimits.PATHS)
                                 .toList())
                         .build()));
         var missing = new TreeMap<NodeId, Set<String>>();
-        survey.ask(questions, SurveyLimits.NEW_BINDS)
+        survey.query(queries, SurveyLimits.NEW_BINDS)
                 .forEach((node, report) -> missing.put(node, Set.copyOf(report.getMissingPathsList())));
         return missing;
     }

@@ -4,14 +4,14 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Ids;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
-import io.stackctl.wire.proto.NodeWayMessage;
+import io.stackctl.wire.proto.NodePathMessage;
 import io.stackctl.wire.proto.ProbeEnd;
 import io.stackctl.wire.proto.ProbeListen;
 import io.stackctl.wire.proto.ProbeNodesReply;
+import io.stackctl.wire.proto.ProbePaths;
 import io.stackctl.wire.proto.ProbeReport;
 import io.stackctl.wire.proto.ProbeRequest;
 import io.stackctl.wire.proto.ProbeTargetMessage;
-import io.stackctl.wire.proto.ProbeWays;
 import io.stackctl.wire.proto.ProbedNodeMessage;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -102,7 +102,7 @@ public final class ConnectivityCheck {
         int count = members.size();
         var pairs = new ArrayList<Pair>();
         int each = Math.min(
-                Math.min(count - 1, SurveyLimits.TARGETS), Math.max(1, SurveyLimits.WAYS / Math.max(1, count)));
+                Math.min(count - 1, SurveyLimits.TARGETS), Math.max(1, SurveyLimits.TOTAL_PATHS / Math.max(1, count)));
         for (int index = 0; index < count; index++) {
             for (int step = 1; step <= each && only.isEmpty(); step++) {
                 pairs.add(new Pair(members.get(index), members.get((index + step) % count)));
@@ -112,7 +112,7 @@ public final class ConnectivityCheck {
                 .filter(node -> only.equals(Optional.of(node.id())))
                 .forEach(node -> members.stream()
                         .filter(other -> !other.equals(node))
-                        .limit(SurveyLimits.WITNESSES)
+                        .limit(SurveyLimits.PROBE_PARTNERS)
                         .forEach(other -> pairs.addAll(List.of(new Pair(node, other), new Pair(other, node)))));
         return pairs;
     }
@@ -135,51 +135,53 @@ public final class ConnectivityCheck {
         ProbeNodesReply.Builder run() throws InterruptedException {
             var members = ProbeListen.newBuilder();
             nodes.values().forEach(node -> node.transit().ifPresent(address -> members.addMembers(address.bits())));
-            var doors = ask(
+            var responders = query(
                     node -> node.transit().isPresent()
                             ? Optional.of(request(node).setListen(members).build())
                             : Optional.empty(),
-                    SurveyLimits.DOOR_STEP);
-            var ways = ask(
+                    SurveyLimits.RESPONDER_STEP);
+            var pathReports = query(
                     node -> Optional.of(
-                            request(node).setWays(targets(node, doors)).build()),
-                    SurveyLimits.WAYS_STEP);
-            var ends = ask(
-                    node -> doors.containsKey(node.id())
+                            request(node).setPaths(targets(node, responders)).build()),
+                    SurveyLimits.PATHS_STEP);
+            var ends = query(
+                    node -> responders.containsKey(node.id())
                             ? Optional.of(request(node)
                                     .setEnd(ProbeEnd.getDefaultInstance())
                                     .build())
                             : Optional.empty(),
-                    SurveyLimits.DOOR_STEP);
+                    SurveyLimits.RESPONDER_STEP);
             var reply = ProbeNodesReply.newBuilder();
             nodes.values()
                     .forEach(node -> reply.addNodes(ProbedNodeMessage.newBuilder()
                             .setNodeId(node.id().value())
                             .setHostname(node.description().hostname())
-                            .setProblem(problem(node, doors, ways))));
-            ways.values()
-                    .forEach(report -> report.getWaysList()
-                            .forEach(way -> reply.addWays(way.toBuilder().setArrives(arrives(way, ends)))));
+                            .setProblem(problem(node, responders, pathReports))));
+            pathReports
+                    .values()
+                    .forEach(report -> report.getPathsList()
+                            .forEach(path -> reply.addPaths(path.toBuilder().setArrives(arrives(path, ends)))));
             return reply;
         }
 
-        private String problem(Node node, Map<NodeId, ProbeReport> doors, Map<NodeId, ProbeReport> ways) {
-            if (!ways.containsKey(node.id())) {
+        private String problem(Node node, Map<NodeId, ProbeReport> responders, Map<NodeId, ProbeReport> pathReports) {
+            if (!pathReports.containsKey(node.id())) {
                 return "its daemon did not respond to the connectivity check";
             }
             return node.transit().isEmpty()
                     ? "it has no tunnel to the other nodes"
-                    : Optional.ofNullable(doors.get(node.id()))
+                    : Optional.ofNullable(responders.get(node.id()))
                             .map(ProbeReport::getProblem)
                             .orElse("its daemon did not respond to the connectivity check");
         }
 
-        private boolean arrives(NodeWayMessage way, Map<NodeId, ProbeReport> ends) {
-            var from = Optional.ofNullable(nodes.get(new NodeId(way.getFrom()))).flatMap(Node::transit);
-            var there = Optional.ofNullable(ends.get(new NodeId(way.getTo())));
-            return way.getDatagrams()
+        private boolean arrives(NodePathMessage path, Map<NodeId, ProbeReport> ends) {
+            var from =
+                    Optional.ofNullable(nodes.get(new NodeId(path.getFrom()))).flatMap(Node::transit);
+            var there = Optional.ofNullable(ends.get(new NodeId(path.getTo())));
+            return path.getDatagrams()
                     || (from.isPresent()
-                            && there.map(end -> end.getHeardList()
+                            && there.map(end -> end.getSendersList()
                                             .contains(from.get().bits()))
                                     .orElse(false));
         }
@@ -190,19 +192,19 @@ public final class ConnectivityCheck {
             return request;
         }
 
-        private ProbeWays targets(Node from, Map<NodeId, ProbeReport> doors) {
-            var targets = ProbeWays.newBuilder();
+        private ProbePaths targets(Node from, Map<NodeId, ProbeReport> responders) {
+            var targets = ProbePaths.newBuilder();
             pairs.stream().filter(pair -> pair.from.equals(from)).map(Pair::to).forEach(to -> {
                 var target = ProbeTargetMessage.newBuilder().setNodeId(to.id().value());
                 if (from.role() == Node.Role.MANAGER || to.role() == Node.Role.MANAGER) {
                     target.setDaemon(to.status().address());
                 }
-                var door = doors.get(to.id());
-                if (door != null && from.transit().isPresent()) {
+                var responder = responders.get(to.id());
+                if (responder != null && from.transit().isPresent()) {
                     to.transit()
                             .ifPresent(address -> target.setAddress(address.bits())
-                                    .setUdpPort(door.getUdpPort())
-                                    .setTcpPort(door.getTcpPort()));
+                                    .setUdpPort(responder.getUdpPort())
+                                    .setTcpPort(responder.getTcpPort()));
                 }
                 targets.addTargets(target);
             });
@@ -210,24 +212,24 @@ public final class ConnectivityCheck {
         }
 
         /** Queries all nodes in parallel and returns the responses that arrived in time. */
-        private Map<NodeId, ProbeReport> ask(Function<Node, Optional<ProbeRequest>> question, Duration limit)
+        private Map<NodeId, ProbeReport> query(Function<Node, Optional<ProbeRequest>> query, Duration limit)
                 throws InterruptedException {
-            var asked = new TreeMap<NodeId, CompletableFuture<ProbeReport>>();
+            var pending = new TreeMap<NodeId, CompletableFuture<ProbeReport>>();
             for (var node : nodes.values()) {
-                var request = question.apply(node);
+                var request = query.apply(node);
                 if (request.isPresent()) {
-                    var answer = new CompletableFuture<ProbeReport>();
-                    awaited.put(key(id, node.id()), answer);
+                    var result = new CompletableFuture<ProbeReport>();
+                    awaited.put(key(id, node.id()), result);
                     if (sessions.send(node.id(), request.get())) {
-                        asked.put(node.id(), answer);
+                        pending.put(node.id(), result);
                     }
                 }
             }
-            var answers = new TreeMap<NodeId, ProbeReport>();
+            var results = new TreeMap<NodeId, ProbeReport>();
             long end = System.nanoTime() + limit.toNanos();
-            for (var one : asked.entrySet()) {
+            for (var one : pending.entrySet()) {
                 try {
-                    answers.put(
+                    results.put(
                             one.getKey(),
                             one.getValue().get(Math.max(0, end - System.nanoTime()), TimeUnit.NANOSECONDS));
                 } catch (TimeoutException silent) {
@@ -237,7 +239,7 @@ public final class ConnectivityCheck {
                 }
             }
             nodes.keySet().forEach(node -> awaited.remove(key(id, node)));
-            return answers;
+            return results;
         }
     }
 }

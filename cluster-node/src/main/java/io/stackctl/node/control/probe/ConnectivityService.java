@@ -27,11 +27,11 @@ public final class ConnectivityService extends NodeProbesGrpc.NodeProbesImplBase
     @Override
     public void probeNodes(ProbeNodesRequest request, StreamObserver<ProbeNodesReply> observer) {
         var only = request.getNode().isEmpty() ? Optional.<NodeId>empty() : Optional.of(new NodeId(request.getNode()));
-        Replies.answer(observer, () -> survey.run(state.get(), only));
+        Replies.respond(observer, () -> survey.run(state.get(), only));
     }
 
     @Override
     public void probeHosts(ProbeHostsRequest request, StreamObserver<ProbeHostsReply> observer) {
-        Replies.answer(observer, () -> HostFindings.of(state.get(), hosts));
+        Replies.respond(observer, () -> HostFindings.of(state.get(), hosts));
     }
 }

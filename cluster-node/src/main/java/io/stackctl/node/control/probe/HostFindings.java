@@ -4,7 +4,7 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
 import io.stackctl.spec.PortSpec;
 import io.stackctl.wire.PortCodec;
-import io.stackctl.wire.proto.HostQuestion;
+import io.stackctl.wire.proto.HostQuery;
 import io.stackctl.wire.proto.ProbeHostsReply;
 import io.stackctl.wire.proto.ProbedHostMessage;
 import io.stackctl.wire.proto.TakenPortMessage;
@@ -15,9 +15,9 @@ final class HostFindings {
     private HostFindings() {}
 
     static ProbeHostsReply of(ClusterState state, HostSurvey survey) throws InterruptedException {
-        var question = question(state);
-        var reports = survey.ask(
-                state.nodes().values().collect(Collectors.toMap(Node::id, _ -> question)), SurveyLimits.HOSTS);
+        var query = hostQuery(state);
+        var reports = survey.query(
+                state.nodes().values().collect(Collectors.toMap(Node::id, _ -> query)), SurveyLimits.HOSTS);
         var reply = ProbeHostsReply.newBuilder();
         reports.forEach((node, report) -> reply.addHosts(ProbedHostMessage.newBuilder()
                 .setHostname(state.nodes().get(node).orElseThrow().description().hostname())
@@ -34,7 +34,7 @@ final class HostFindings {
     /**
      * Checks only ingress ports. Host-mode ports are bound by the engine, which would be reported as another program.
      */
-    private static HostQuestion question(ClusterState state) {
+    private static HostQuery hostQuery(ClusterState state) {
         var ports = state.services()
                 .values()
                 .filter(service -> !service.removing())
@@ -43,7 +43,7 @@ final class HostFindings {
                 .limit(SurveyLimits.PORTS)
                 .map(PortCodec::toMessage)
                 .toList();
-        return HostQuestion.newBuilder()
+        return HostQuery.newBuilder()
                 .addAllPorts(ports)
                 .setFirewall(true)
                 .setTunnelPort(state.nodes().size() > 1 ? state.settings().dataPathPort() : 0)

@@ -1,7 +1,7 @@
 package io.stackctl.node.control.probe;
 
 import io.stackctl.cluster.NodeId;
-import io.stackctl.wire.proto.HostQuestion;
+import io.stackctl.wire.proto.HostQuery;
 import io.stackctl.wire.proto.HostReport;
 import java.time.Duration;
 import java.util.Map;
@@ -21,10 +21,10 @@ public final class HostSurvey {
     /** Sends queries over node sessions. */
     public interface Sessions {
         /** Returns false if the node has no session or does not support host queries. */
-        boolean send(NodeId node, HostQuestion question) throws InterruptedException;
+        boolean send(NodeId node, HostQuery query) throws InterruptedException;
     }
 
-    private record Key(long question, NodeId node) {}
+    private record Key(long query, NodeId node) {}
 
     private final Sessions sessions;
     private final AtomicLong numbers = new AtomicLong();
@@ -47,23 +47,24 @@ public final class HostSurvey {
     }
 
     /** Queries all nodes in parallel and returns the responses that arrived in time. */
-    SortedMap<NodeId, HostReport> ask(Map<NodeId, HostQuestion> questions, Duration limit) throws InterruptedException {
+    SortedMap<NodeId, HostReport> query(Map<NodeId, HostQuery> queries, Duration limit) throws InterruptedException {
         long id = numbers.incrementAndGet();
-        var asked = new TreeMap<NodeId, CompletableFuture<Optional<HostReport>>>();
-        questions.forEach((node, question) ->
-                asked.put(node, send(node, question.toBuilder().setId(id).build())));
+        var pending = new TreeMap<NodeId, CompletableFuture<Optional<HostReport>>>();
+        queries.forEach((node, query) ->
+                pending.put(node, send(node, query.toBuilder().setId(id).build())));
         try {
-            CompletableFuture.allOf(asked.values().toArray(CompletableFuture<?>[]::new))
+            CompletableFuture.allOf(pending.values().toArray(CompletableFuture<?>[]::new))
                     .get(limit.toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException silent) {
             // Nodes that did not respond are omitted.
         } catch (ExecutionException impossible) {
             throw new IllegalStateException("a response future never completes exceptionally", impossible);
         } finally {
-            asked.keySet().forEach(node -> awaited.remove(new Key(id, node)));
+            pending.keySet().forEach(node -> awaited.remove(new Key(id, node)));
         }
         var reports = new TreeMap<NodeId, HostReport>();
-        asked.forEach((node, answer) -> answer.getNow(Optional.empty()).ifPresent(report -> reports.put(node, report)));
+        pending.forEach(
+                (node, response) -> response.getNow(Optional.empty()).ifPresent(report -> reports.put(node, report)));
         return reports;
     }
 
@@ -71,18 +72,18 @@ public final class HostSurvey {
      * Sends on a separate thread, because a session whose node is not reading blocks for longer than the survey's
      * timeout.
      */
-    private CompletableFuture<Optional<HostReport>> send(NodeId node, HostQuestion question) {
-        var answer = new CompletableFuture<Optional<HostReport>>();
-        awaited.put(new Key(question.getId(), node), answer);
+    private CompletableFuture<Optional<HostReport>> send(NodeId node, HostQuery query) {
+        var response = new CompletableFuture<Optional<HostReport>>();
+        awaited.put(new Key(query.getId(), node), response);
         Thread.startVirtualThread(() -> {
             try {
-                if (!sessions.send(node, question)) {
-                    answer.complete(Optional.empty());
+                if (!sessions.send(node, query)) {
+                    response.complete(Optional.empty());
                 }
             } catch (InterruptedException _) {
-                answer.complete(Optional.empty());
+                response.complete(Optional.empty());
             }
         });
-        return answer;
+        return response;
     }
 }

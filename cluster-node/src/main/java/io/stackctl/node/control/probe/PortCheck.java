@@ -10,7 +10,7 @@ import io.stackctl.node.control.rpc.Replies;
 import io.stackctl.spec.PortSpec;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.wire.PortCodec;
-import io.stackctl.wire.proto.HostQuestion;
+import io.stackctl.wire.proto.HostQuery;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -61,17 +61,18 @@ public final class PortCheck {
         if (ports.isEmpty()) {
             return List.of();
         }
-        var taken = ask(state.get().nodes().values().toList(), ports);
+        var taken = query(state.get().nodes().values().toList(), ports);
         if (taken.isEmpty()) {
             return List.of();
         }
         // Check again. A node tests a port by binding it briefly, which another daemon on the same host may have seen.
         // Also, an earlier attempt of this request may have been applied in the meantime.
-        var again = ask(
+        var again = query(
                 taken.stream().map(Taken::node).distinct().toList(),
                 taken.stream().map(Taken::port).distinct().toList());
         var stillNew = newPorts(request, services);
-        return judge(again.stream().filter(one -> stillNew.contains(one.port)).toList());
+        return describeConflicts(
+                again.stream().filter(one -> stillNew.contains(one.port)).toList());
     }
 
     private List<NewPort> newPorts(RequestId request, List<ServiceSpec> services) {
@@ -79,14 +80,14 @@ public final class PortCheck {
         return now.requests().contains(request) ? List.of() : NewPort.of(services, now);
     }
 
-    private static List<String> judge(List<Taken> taken) throws StatusException {
-        var inTheWay = taken.stream()
+    private static List<String> describeConflicts(List<Taken> taken) throws StatusException {
+        var conflicts = taken.stream()
                 .filter(one -> one.port.mayRunOn(one.node))
                 .map(Taken::text)
                 .toList();
-        if (!inTheWay.isEmpty()) {
+        if (!conflicts.isEmpty()) {
             throw Replies.refused(
-                    Refusal.of(Refusal.Kind.CONFLICT, String.join("\n", first(inTheWay)) + "\n" + REMEDY));
+                    Refusal.of(Refusal.Kind.CONFLICT, String.join("\n", first(conflicts)) + "\n" + REMEDY));
         }
         return first(taken.stream()
                 .map(one -> one.text() + "; on that node, the program keeps the port")
@@ -103,18 +104,17 @@ public final class PortCheck {
                         .toList();
     }
 
-    private List<Taken> ask(List<Node> nodes, List<NewPort> ports) throws InterruptedException {
-        var questions = new TreeMap<NodeId, HostQuestion>();
+    private List<Taken> query(List<Node> nodes, List<NewPort> ports) throws InterruptedException {
+        var queries = new TreeMap<NodeId, HostQuery>();
         for (var node : nodes) {
             var there = wantedOn(node, ports).stream()
                     .map(one -> PortCodec.toMessage(one.port()))
                     .toList();
             if (!there.isEmpty()) {
-                questions.put(
-                        node.id(), HostQuestion.newBuilder().addAllPorts(there).build());
+                queries.put(node.id(), HostQuery.newBuilder().addAllPorts(there).build());
             }
         }
-        var reports = survey.ask(questions, SurveyLimits.NEW_PORTS);
+        var reports = survey.query(queries, SurveyLimits.NEW_PORTS);
         var taken = new ArrayList<Taken>();
         for (var node : nodes) {
             var report = reports.get(node.id());

@@ -5,19 +5,19 @@ import java.time.Duration;
 /** Limits for connectivity checks and host checks. */
 final class SurveyLimits {
     /** How long a node may take to start or stop its probe responder. */
-    static final Duration DOOR_STEP = Duration.ofSeconds(3);
+    static final Duration RESPONDER_STEP = Duration.ofSeconds(3);
 
     /** How long a node may take to test its network paths, including all timeouts. */
-    static final Duration WAYS_STEP = Duration.ofSeconds(12);
+    static final Duration PATHS_STEP = Duration.ofSeconds(12);
 
     /** Total network paths tested by all nodes. In a larger cluster, each node tests fewer. */
-    static final int WAYS = 512;
+    static final int TOTAL_PATHS = 512;
 
     /** Maximum network paths tested by one node. */
     static final int TARGETS = 32;
 
     /** Number of other nodes that a single node is tested against, in both directions. */
-    static final int WITNESSES = 3;
+    static final int PROBE_PARTNERS = 3;
 
     /** How long a change waits for nodes to report whether its new ports are free. */
     static final Duration NEW_PORTS = Duration.ofSeconds(2);

@@ -143,7 +143,7 @@ public final class Certificates {
         var outside = ExternalAuthority.of(trust, own.get());
         var inside = Authority.of(trust);
         if (outside.isEmpty()) {
-            return issuing.by(inside.orElseThrow(Certificates::nobodySigns));
+            return issuing.by(inside.orElseThrow(Certificates::noSigningKey));
         }
         try {
             return issuing.by(outside.get());
@@ -157,7 +157,7 @@ public final class Certificates {
         }
     }
 
-    private static StatusException nobodySigns() {
+    private static StatusException noSigningKey() {
         return Status.FAILED_PRECONDITION
                 .withDescription(
                         "the swarm has neither its root CA key nor an external CA; configure one with swarm update "

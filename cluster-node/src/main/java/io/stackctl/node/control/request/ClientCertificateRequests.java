@@ -54,7 +54,7 @@ public final class ClientCertificateRequests {
         }
 
         @Override
-        public Boolean again(Answered answered) {
+        public Boolean again(Answered result) {
             return true;
         }
     }
@@ -89,7 +89,7 @@ public final class ClientCertificateRequests {
         }
 
         @Override
-        public List<ContentRequests.Removal> again(Answered answered) {
+        public List<ContentRequests.Removal> again(Answered result) {
             return ContentRequests.removed(namesOrIds);
         }
     }
@@ -130,7 +130,7 @@ public final class ClientCertificateRequests {
         }
 
         @Override
-        public List<ContentRequests.Removal> again(Answered answered) {
+        public List<ContentRequests.Removal> again(Answered result) {
             return ContentRequests.removed(namesOrIds);
         }
     }

@@ -26,7 +26,7 @@ public final class ClusterRequests {
     private ClusterRequests() {}
 
     /** Returns why the values are invalid, using Docker's message where there is one. */
-    public static Optional<String> trouble(
+    public static Optional<String> problem(
             Optional<Integer> taskHistory, Optional<Duration> nodeDownAfter, Optional<Duration> certificateLife) {
         if (taskHistory.map(tasks -> tasks < 0).orElse(false)) {
             return Optional.of("the task history limit cannot be negative");
@@ -65,7 +65,7 @@ public final class ClusterRequests {
 
         @Override
         public Planned<Revision> plan(ClusterState state, Context context) {
-            var trouble = trouble(taskHistory, nodeDownAfter, certificateLife)
+            var problem = problem(taskHistory, nodeDownAfter, certificateLife)
                     .or(() -> dataPathRange
                             .filter(range -> !range.equals(state.settings().dataPathRange()))
                             .flatMap(range -> DataPathCheck.of(state, range)))
@@ -81,8 +81,8 @@ public final class ClusterRequests {
                                     "log rotation and image cleanup cannot be turned on until all managers are upgraded")
                             .filter(_ -> (logRotation.orElse(false) || imageCleanup.orElse(false))
                                     && !state.settings().storesDiskLimits()));
-            if (trouble.isPresent()) {
-                return new Planned.Refused<>(Refusal.of(Refusal.Kind.INVALID, trouble.get()));
+            if (problem.isPresent()) {
+                return new Planned.Refused<>(Refusal.of(Refusal.Kind.INVALID, problem.get()));
             }
             var changes = new ArrayList<Change>();
             var settings = state.settings();
@@ -127,8 +127,8 @@ public final class ClusterRequests {
         }
 
         @Override
-        public Revision again(Answered answered) {
-            return answered.revision();
+        public Revision again(Answered result) {
+            return result.revision();
         }
     }
 
@@ -154,7 +154,7 @@ public final class ClusterRequests {
         }
 
         @Override
-        public Boolean again(Answered answered) {
+        public Boolean again(Answered result) {
             return true;
         }
     }
@@ -175,9 +175,9 @@ public final class ClusterRequests {
 
         @Override
         public Planned<Revision> plan(ClusterState state, Context context) {
-            var trouble = trouble(Optional.empty(), Optional.empty(), certificateLife);
-            if (trouble.isPresent()) {
-                return new Planned.Refused<>(Refusal.of(Refusal.Kind.INVALID, trouble.get()));
+            var problem = problem(Optional.empty(), Optional.empty(), certificateLife);
+            if (problem.isPresent()) {
+                return new Planned.Refused<>(Refusal.of(Refusal.Kind.INVALID, problem.get()));
             }
             var now = state.trust().orElse(before);
             if (!now.root().equals(before.root()) || !now.externals().equals(before.externals())) {
@@ -199,8 +199,8 @@ public final class ClusterRequests {
         }
 
         @Override
-        public Revision again(Answered answered) {
-            return answered.revision();
+        public Revision again(Answered result) {
+            return result.revision();
         }
     }
 
@@ -221,7 +221,7 @@ public final class ClusterRequests {
         }
 
         @Override
-        public Boolean again(Answered answered) {
+        public Boolean again(Answered result) {
             return true;
         }
     }

@@ -62,13 +62,13 @@ public final class ContentRequests {
                     new PlanContext(context.now(), context.ids(), "", "", Optional.empty()));
             return switch (outcome) {
                 case ContentPlans.Outcome.Refused(var why) -> new Planned.Refused<>(PlanRefusals.refusal(List.of(why)));
-                case ContentPlans.Outcome.Accepted(var made, var _, var changes) ->
-                    new Planned.Accepted<>(changes, _ -> Optional.of(made));
+                case ContentPlans.Outcome.Accepted(var created, var _, var changes) ->
+                    new Planned.Accepted<>(changes, _ -> Optional.of(created));
             };
         }
 
         @Override
-        public Optional<String> again(Answered answered) {
+        public Optional<String> again(Answered result) {
             return Optional.empty();
         }
 
@@ -131,7 +131,7 @@ public final class ContentRequests {
         }
 
         @Override
-        public List<Removal> again(Answered answered) {
+        public List<Removal> again(Answered result) {
             return removed(namesOrIds);
         }
     }

@@ -56,7 +56,7 @@ public record ForceNewCluster(RequestId id, NodeId survivor) implements Request<
 
     /** A retry returns no managers, because the state no longer records which were removed. */
     @Override
-    public List<Node> again(Answered answered) {
+    public List<Node> again(Answered result) {
         return List.of();
     }
 }

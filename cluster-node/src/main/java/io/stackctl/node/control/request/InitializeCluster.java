@@ -137,7 +137,7 @@ public record InitializeCluster(
     }
 
     @Override
-    public Boolean again(Answered answered) {
+    public Boolean again(Answered result) {
         return true;
     }
 }

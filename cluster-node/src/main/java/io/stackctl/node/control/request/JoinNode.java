@@ -68,7 +68,7 @@ public record JoinNode(
     }
 
     @Override
-    public Boolean again(Answered answered) {
+    public Boolean again(Answered result) {
         return true;
     }
 }

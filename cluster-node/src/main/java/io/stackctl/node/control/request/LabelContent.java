@@ -32,7 +32,7 @@ public record LabelContent(RequestId id, ObjectKind kind, String content, Sorted
     }
 
     @Override
-    public String again(Answered answered) {
+    public String again(Answered result) {
         return content;
     }
 }

@@ -47,7 +47,7 @@ public final class NetworkRequests {
         }
 
         @Override
-        public Optional<String> again(Answered answered) {
+        public Optional<String> again(Answered result) {
             return Optional.empty();
         }
     }
@@ -89,7 +89,7 @@ public final class NetworkRequests {
         }
 
         @Override
-        public List<ContentRequests.Removal> again(Answered answered) {
+        public List<ContentRequests.Removal> again(Answered result) {
             return ContentRequests.removed(namesOrIds);
         }
     }

@@ -50,7 +50,7 @@ public final class NodeRequests {
      * Updates a node. An empty value leaves its field unchanged.
      *
      * @param force demote a manager even if the remaining managers would have no quorum
-     * @param answering the managers that are currently reachable
+     * @param reachable the managers that are currently reachable
      */
     public record Update(
             RequestId id,
@@ -60,12 +60,12 @@ public final class NodeRequests {
             Map<String, String> addLabels,
             List<String> removeLabels,
             boolean force,
-            SortedSet<NodeId> answering)
+            SortedSet<NodeId> reachable)
             implements Request<Changed> {
         public Update {
             addLabels = io.stackctl.spec.Immutable.sorted(addLabels);
             removeLabels = List.copyOf(removeLabels);
-            answering = Collections.unmodifiableSortedSet(new TreeSet<>(answering));
+            reachable = Collections.unmodifiableSortedSet(new TreeSet<>(reachable));
         }
 
         @Override
@@ -91,7 +91,7 @@ public final class NodeRequests {
                 }
             }
             boolean demotes = role.equals(Optional.of(Node.Role.WORKER)) && before.role() == Node.Role.MANAGER;
-            if (demotes && !force && !canDecideWithout(state, before, answering)) {
+            if (demotes && !force && !canDecideWithout(state, before, reachable)) {
                 return refused(
                         Refusal.Kind.CONFLICT,
                         "can't remove member from the raft: this would result in a loss of quorum");
@@ -113,7 +113,7 @@ public final class NodeRequests {
         }
 
         @Override
-        public Changed again(Answered answered) {
+        public Changed again(Answered result) {
             return new Changed(node, true);
         }
     }
@@ -122,12 +122,12 @@ public final class NodeRequests {
      * Whether the remaining managers would have a quorum. Without one, nothing could be committed, not even a change
      * that undoes the demotion.
      */
-    public static boolean canDecideWithout(ClusterState state, Node demoted, SortedSet<NodeId> answering) {
+    public static boolean canDecideWithout(ClusterState state, Node demoted, SortedSet<NodeId> reachable) {
         var left = state.nodes()
                 .values()
                 .filter(node -> node.role() == Node.Role.MANAGER && !node.id().equals(demoted.id()))
                 .toList();
-        long there = left.stream().filter(node -> answering.contains(node.id())).count();
+        long there = left.stream().filter(node -> reachable.contains(node.id())).count();
         return there > left.size() / 2;
     }
 
@@ -185,7 +185,7 @@ public final class NodeRequests {
         }
 
         @Override
-        public String again(Answered answered) {
+        public String again(Answered result) {
             return node;
         }
     }

@@ -67,7 +67,7 @@ public record OperateServices(RequestId id, ServiceOperations.Operation operatio
     }
 
     @Override
-    public Done again(Answered answered) {
-        return new Done(answered.revision(), Optional.empty());
+    public Done again(Answered result) {
+        return new Done(result.revision(), Optional.empty());
     }
 }

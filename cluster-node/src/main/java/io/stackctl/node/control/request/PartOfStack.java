@@ -47,7 +47,7 @@ public record PartOfStack<T>(Request<T> request, String stack, boolean removes) 
     }
 
     @Override
-    public T again(Answered answered) {
-        return request.again(answered);
+    public T again(Answered result) {
+        return request.again(result);
     }
 }

@@ -86,7 +86,7 @@ public record RebalanceServices(RequestId id, List<String> names, boolean dryRun
     }
 
     @Override
-    public Done again(Answered answered) {
-        return new Done(answered.revision(), List.of(), List.of());
+    public Done again(Answered result) {
+        return new Done(result.revision(), List.of(), List.of());
     }
 }

@@ -27,7 +27,7 @@ public record RecordTaskAccess(RequestId id, TaskKey task, String use, String us
     }
 
     @Override
-    public Revision again(Answered answered) {
-        return answered.revision();
+    public Revision again(Answered result) {
+        return result.revision();
     }
 }

@@ -40,8 +40,8 @@ public final class ServiceRequests {
             List<PlanStep> steps,
             boolean changed,
             List<String> warnings) {
-        static Done before(Answered answered) {
-            return new Done(answered.revision(), Optional.empty(), List.of(), true, List.of());
+        static Done before(Answered result) {
+            return new Done(result.revision(), Optional.empty(), List.of(), true, List.of());
         }
     }
 
@@ -68,8 +68,8 @@ public final class ServiceRequests {
         }
 
         @Override
-        public Done again(Answered answered) {
-            return Done.before(answered);
+        public Done again(Answered result) {
+            return Done.before(result);
         }
     }
 
@@ -125,8 +125,8 @@ public final class ServiceRequests {
         }
 
         @Override
-        public Done again(Answered answered) {
-            return Done.before(answered);
+        public Done again(Answered result) {
+            return Done.before(result);
         }
     }
 
@@ -145,8 +145,8 @@ public final class ServiceRequests {
         }
 
         @Override
-        public Done again(Answered answered) {
-            return Done.before(answered);
+        public Done again(Answered result) {
+            return Done.before(result);
         }
     }
 
@@ -178,7 +178,7 @@ public final class ServiceRequests {
         }
 
         @Override
-        public List<ContentRequests.Removal> again(Answered answered) {
+        public List<ContentRequests.Removal> again(Answered result) {
             return ContentRequests.removed(namesOrIds);
         }
     }

@@ -6,7 +6,7 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.SealedLogin;
-import io.stackctl.node.control.loop.CronTimetable;
+import io.stackctl.node.control.loop.CronEvaluator;
 import io.stackctl.node.control.loop.RandomIds;
 import io.stackctl.node.control.loop.Refusal;
 import io.stackctl.node.control.loop.Request;
@@ -54,11 +54,11 @@ public final class StackRequests {
 
         @Override
         public Planned<Deployed> plan(ClusterState state, Context context) {
-            var wrong = stack.services().stream()
-                    .flatMap(service -> service.schedule().flatMap(CronTimetable::problem).stream())
+            var problem = stack.services().stream()
+                    .flatMap(service -> service.schedule().flatMap(CronEvaluator::problem).stream())
                     .findFirst();
-            if (wrong.isPresent()) {
-                return new Planned.Refused<>(Refusal.of(Refusal.Kind.INVALID, wrong.get()));
+            if (problem.isPresent()) {
+                return new Planned.Refused<>(Refusal.of(Refusal.Kind.INVALID, problem.get()));
             }
             var world = new PlanContext(context.now(), context.ids(), author, message, gitRevision);
             return planned(StackPlanner.deploy(state, stack, options, contents, world), state, logins);
@@ -71,8 +71,8 @@ public final class StackRequests {
         }
 
         @Override
-        public Deployed again(Answered answered) {
-            return new Deployed(answered.revision(), Optional.empty());
+        public Deployed again(Answered result) {
+            return new Deployed(result.revision(), Optional.empty());
         }
     }
 
@@ -115,8 +115,8 @@ public final class StackRequests {
         }
 
         @Override
-        public Deployed again(Answered answered) {
-            return new Deployed(answered.revision(), Optional.empty());
+        public Deployed again(Answered result) {
+            return new Deployed(result.revision(), Optional.empty());
         }
     }
 
@@ -166,8 +166,8 @@ public final class StackRequests {
         }
 
         @Override
-        public Removed again(Answered answered) {
-            return new Removed(answered.revision(), List.of());
+        public Removed again(Answered result) {
+            return new Removed(result.revision(), List.of());
         }
     }
 }

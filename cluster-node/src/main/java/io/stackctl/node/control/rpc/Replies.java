@@ -36,7 +36,7 @@ public final class Replies {
     private Replies() {}
 
     /** Runs the work on the caller's (virtual) thread and responds with its result. */
-    public static <R> void answer(StreamObserver<R> observer, Work<R> work) {
+    public static <R> void respond(StreamObserver<R> observer, Work<R> work) {
         R reply;
         try {
             reply = work.run();

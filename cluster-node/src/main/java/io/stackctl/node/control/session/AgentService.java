@@ -36,13 +36,13 @@ import io.stackctl.wire.proto.Described;
 import io.stackctl.wire.proto.ExecInput;
 import io.stackctl.wire.proto.ExecOutput;
 import io.stackctl.wire.proto.Hello;
-import io.stackctl.wire.proto.HostQuestion;
+import io.stackctl.wire.proto.HostQuery;
 import io.stackctl.wire.proto.LogChunk;
 import io.stackctl.wire.proto.ManagerMessage;
 import io.stackctl.wire.proto.NodeClockMessage;
 import io.stackctl.wire.proto.NodeDescriptionMessage;
 import io.stackctl.wire.proto.ProbeNodesReply;
-import io.stackctl.wire.proto.ProbeOwnWaysRequest;
+import io.stackctl.wire.proto.ProbeOwnPathsRequest;
 import io.stackctl.wire.proto.ProbeRequest;
 import io.stackctl.wire.proto.PublishLogsReply;
 import io.stackctl.wire.proto.Reports;
@@ -75,7 +75,7 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
     private final AtomicLong numbers = new AtomicLong();
     private final DuplicateNodes duplicates = new DuplicateNodes(System::nanoTime);
     private final ConnectivityCheck survey = new ConnectivityCheck(this::probe, new RandomIds());
-    private final HostSurvey hosts = new HostSurvey(this::ask);
+    private final HostSurvey hosts = new HostSurvey(this::sendHostQuery);
 
     public AgentService(
             Publisher publisher,
@@ -94,24 +94,24 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
     }
 
     @Override
-    public StreamObserver<AgentMessage> session(StreamObserver<ManagerMessage> answers) {
-        return new Incoming(new Outbox<>((ServerCallStreamObserver<ManagerMessage>) answers), Caller.current());
+    public StreamObserver<AgentMessage> session(StreamObserver<ManagerMessage> responses) {
+        return new Incoming(new Outbox<>((ServerCallStreamObserver<ManagerMessage>) responses), Caller.current());
     }
 
     @Override
-    public StreamObserver<LogChunk> publishLogs(StreamObserver<PublishLogsReply> answers) {
-        return logs.publish(answers, Caller.current());
+    public StreamObserver<LogChunk> publishLogs(StreamObserver<PublishLogsReply> responses) {
+        return logs.publish(responses, Caller.current());
     }
 
     @Override
-    public StreamObserver<ExecOutput> publishCommand(StreamObserver<ExecInput> answers) {
-        return commands.publish((ServerCallStreamObserver<ExecInput>) answers, Caller.current());
+    public StreamObserver<ExecOutput> publishCommand(StreamObserver<ExecInput> responses) {
+        return commands.publish((ServerCallStreamObserver<ExecInput>) responses, Caller.current());
     }
 
     @Override
-    public void probeOwnWays(ProbeOwnWaysRequest request, StreamObserver<ProbeNodesReply> answers) {
+    public void probeOwnWays(ProbeOwnPathsRequest request, StreamObserver<ProbeNodesReply> results) {
         var caller = Caller.current();
-        Replies.answer(answers, () -> {
+        Replies.respond(results, () -> {
             var node = new NodeId(request.getNodeId());
             Caller.requireNode(caller, node);
             if (!loop.leading()) {
@@ -144,13 +144,11 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
         return hosts;
     }
 
-    private boolean ask(NodeId node, HostQuestion question) throws InterruptedException {
-        var there = session(node).filter(AgentSession::takesHostQuestions);
+    private boolean sendHostQuery(NodeId node, HostQuery query) throws InterruptedException {
+        var there = session(node).filter(AgentSession::acceptsHostQueries);
         return there.isPresent()
                 && there.get()
-                        .send(ManagerMessage.newBuilder()
-                                .setHostQuestion(question)
-                                .build());
+                        .send(ManagerMessage.newBuilder().setHostQuery(query).build());
     }
 
     /** Returns a node's session, for sending it requests. */
@@ -174,7 +172,7 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
 
         @Override
         public void onNext(AgentMessage message) {
-            session.ifPresent(AgentSession::hearing);
+            session.ifPresent(AgentSession::messageArrived);
             try {
                 take(message);
             } catch (StatusException e) {
@@ -188,7 +186,7 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
                         .withDescription("the manager is stopping")
                         .asException());
             } finally {
-                session.ifPresent(AgentSession::heard);
+                session.ifPresent(AgentSession::messageHandled);
             }
         }
 
@@ -199,7 +197,7 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
                 case APPLIED -> open().applied(new Revision(message.getApplied().getRevision()));
                 case DESCRIBED -> described(open().node(), message.getDescribed());
                 case CERTIFIED ->
-                    loop.tell(new Message.Certified(
+                    loop.post(new Message.Certified(
                             open().node(), message.getCertified().getRoot()));
                 case PROBED -> survey.take(message.getProbed(), open().node());
                 case HOST_REPORT -> hosts.take(message.getHostReport(), open().node());
@@ -252,7 +250,7 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
                     Caller.host(caller),
                     hello.getTakesPieces(),
                     hello.getTakesCommands(),
-                    hello.getTakesHostQuestions(),
+                    hello.getAcceptsHostQueries(),
                     description.formats());
             var opened =
                     new AgentSession(peer, numbers.incrementAndGet(), publisher, loop, slots, outbox, peers::votesAs);
@@ -260,7 +258,7 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
             Optional.ofNullable(sessions.put(node, opened)).ifPresent(AgentSession::end);
             var address = address(hello.getAddress(), known.get().status().address());
             warnOfClock(node, hello.getSentAt());
-            loop.tell(new Message.Joined(node, opened.number(), description, address));
+            loop.post(new Message.Joined(node, opened.number(), description, address));
             Thread.ofVirtual().name("session-" + node).start(() -> {
                 opened.run();
                 over();
@@ -271,32 +269,32 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
          * The leader's own agent connects locally, so its source address is unknown. If it names no host, it keeps its
          * previous address.
          */
-        private String address(String said, String before) throws StatusException {
+        private String address(String message, String before) throws StatusException {
             boolean seen = !Caller.host(caller).isEmpty()
-                    || PeerAddress.parse(said)
+                    || PeerAddress.parse(message)
                             .map(address -> !address.host().isEmpty())
                             .orElse(false);
-            return said.isEmpty() || !seen ? before : CertificateService.address(said, Caller.host(caller));
+            return message.isEmpty() || !seen ? before : CertificateService.address(message, Caller.host(caller));
         }
 
         /** The description is stored in the cluster state as is, so an oversized description ends the session. */
-        private static Node.Description description(NodeDescriptionMessage said)
+        private static Node.Description description(NodeDescriptionMessage reported)
                 throws StatusException, DecodeException {
-            if (said.getSerializedSize() > NodeLimits.DESCRIPTION_BYTES) {
+            if (reported.getSerializedSize() > NodeLimits.DESCRIPTION_BYTES) {
                 throw Status.INVALID_ARGUMENT
-                        .withDescription("the node's description is " + said.getSerializedSize()
+                        .withDescription("the node's description is " + reported.getSerializedSize()
                                 + " bytes, but the limit is " + NodeLimits.DESCRIPTION_BYTES
                                 + " bytes: its Docker Engine may have too many labels, or labels that are too long")
                         .asException();
             }
-            return NodeCodec.fromMessage(said);
+            return NodeCodec.fromMessage(reported);
         }
 
-        private void described(NodeId node, Described said)
+        private void described(NodeId node, Described reported)
                 throws StatusException, DecodeException, InterruptedException {
-            loop.tell(new Message.Described(node, description(said.getDescription())));
-            if (said.hasConditions()) {
-                loop.tell(new Message.Checked(node, ConditionReport.fromMessage(said.getConditions())));
+            loop.post(new Message.Described(node, description(reported.getDescription())));
+            if (reported.hasConditions()) {
+                loop.post(new Message.Checked(node, ConditionReport.fromMessage(reported.getConditions())));
             }
         }
 
@@ -327,7 +325,7 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
                 statuses.put(key, StatusCodec.fromMessage(report.getStatus()));
             }
             long number = reports.getSequence();
-            loop.tell(
+            loop.post(
                     new Message.Reported(open.node(), statuses, () -> Thread.startVirtualThread(() -> accept(number))));
         }
 
@@ -365,7 +363,7 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
 
         private void part(AgentSession ended) {
             try {
-                loop.tell(new Message.SessionEnded(ended.node(), ended.number(), goodbye, ended.silence()));
+                loop.post(new Message.SessionEnded(ended.node(), ended.number(), goodbye, ended.silence()));
                 // Probe even after a goodbye: the whole host may be shutting down.
                 boolean leaves = goodbye.map(Duration::isZero).orElse(false);
                 if (caller instanceof Caller.Member && !leaves) {

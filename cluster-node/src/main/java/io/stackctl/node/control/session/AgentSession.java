@@ -48,7 +48,7 @@ public final class AgentSession {
 
     private final NodeId node;
     private final AssignmentFeed assignments;
-    private final MembershipFeed standing;
+    private final MembershipFeed membershipFeed;
     private final long number;
     private final Publisher publisher;
     private final ControlLoop loop;
@@ -57,10 +57,10 @@ public final class AgentSession {
     private final boolean remote;
     private final String source;
     private final boolean takesCommands;
-    private final boolean takesHostQuestions;
+    private final boolean acceptsHostQueries;
     private final int formats;
     private final OptionalLong term;
-    private Revision looked = Revision.ZERO;
+    private Revision examined = Revision.ZERO;
     /** The last desired state that was computed, if the node has been sent all of it. */
     private Optional<NodePicture> computed = Optional.empty();
 
@@ -70,8 +70,8 @@ public final class AgentSession {
 
     private final Acknowledgements acknowledgements = new Acknowledgements();
     private volatile boolean over;
-    private volatile boolean hearing;
-    private volatile long heardAt = System.nanoTime();
+    private volatile boolean handlingMessage;
+    private volatile long lastMessageAt = System.nanoTime();
     private final HeartbeatInterval pace;
 
     /** The number of messages that arrived after a pause, and so were not waiting in a backlog. */
@@ -84,7 +84,7 @@ public final class AgentSession {
      * @param source the address that it connects from; empty for this manager's own agent
      * @param takesPieces whether it accepts secrets and configs in chunks
      * @param takesCommands whether it can run commands in containers
-     * @param takesHostQuestions whether it responds to host queries
+     * @param acceptsHostQueries whether it responds to host queries
      * @param formats the highest log format whose fields it knows; it rejects messages with newer fields
      */
     public record Peer(
@@ -93,7 +93,7 @@ public final class AgentSession {
             String source,
             boolean takesPieces,
             boolean takesCommands,
-            boolean takesHostQuestions,
+            boolean acceptsHostQueries,
             int formats) {}
 
     /**
@@ -109,11 +109,11 @@ public final class AgentSession {
             AssignmentSlots slots,
             Outbox<ManagerMessage> outbox,
             Function<NodeId, Optional<Integer>> votesAs) {
-        this.standing = new MembershipFeed(votesAs);
+        this.membershipFeed = new MembershipFeed(votesAs);
         this.remote = peer.remote();
         this.source = peer.source();
         this.takesCommands = peer.takesCommands();
-        this.takesHostQuestions = peer.takesHostQuestions();
+        this.acceptsHostQueries = peer.acceptsHostQueries();
         this.formats = peer.formats();
         this.node = peer.node();
         this.assignments = new AssignmentFeed(
@@ -124,7 +124,7 @@ public final class AgentSession {
         this.slots = slots;
         this.outbox = outbox;
         this.term = loop.leadership();
-        this.pace = new HeartbeatInterval(wantedHeartbeat(publisher.pictures()));
+        this.pace = new HeartbeatInterval(wantedHeartbeat(publisher.nodeStates()));
     }
 
     NodeId node() {
@@ -135,8 +135,8 @@ public final class AgentSession {
         return takesCommands;
     }
 
-    boolean takesHostQuestions() {
-        return takesHostQuestions;
+    boolean acceptsHostQueries() {
+        return acceptsHostQueries;
     }
 
     /** The highest log format whose fields the node knows. */
@@ -161,7 +161,7 @@ public final class AgentSession {
     private void serve() {
         try {
             if (sendWelcome()) {
-                sendPictures();
+                sendNodeStates();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -177,11 +177,11 @@ public final class AgentSession {
     }
 
     /** Records that a message from the node is being handled. Its next messages wait meanwhile, so it is not silent. */
-    void hearing() {
+    void messageArrived() {
         if (silence().compareTo(MESSAGE_PAUSE) >= 0) {
             freshMessages.incrementAndGet();
         }
-        hearing = true;
+        handlingMessage = true;
     }
 
     /** Describes this session while it is open, for the check against a second host with the node's identity. */
@@ -190,21 +190,21 @@ public final class AgentSession {
     }
 
     /** Records that a message from the node has been handled. */
-    void heard() {
-        heardAt = System.nanoTime();
-        hearing = false;
+    void messageHandled() {
+        lastMessageAt = System.nanoTime();
+        handlingMessage = false;
     }
 
     /** The time since the last message from the node. */
     Duration silence() {
-        return hearing ? Duration.ZERO : Duration.ofNanos(System.nanoTime() - heardAt);
+        return handlingMessage ? Duration.ZERO : Duration.ofNanos(System.nanoTime() - lastMessageAt);
     }
 
     /** While nothing is assigned, as in safe mode, the manager cannot tell whether the node has leases. */
-    private Duration wantedHeartbeat(Pictures pictures) {
+    private Duration wantedHeartbeat(Pictures nodeStates) {
         return formats >= SLOW_HEARTBEAT_FORMAT && publisher.assigning()
-                ? HeartbeatInterval.scaled(pictures, node)
-                : HeartbeatInterval.usual(pictures.state());
+                ? HeartbeatInterval.scaled(nodeStates, node)
+                : HeartbeatInterval.usual(nodeStates.state());
     }
 
     /** How long the session may block before it checks whether it has ended. */
@@ -214,18 +214,18 @@ public final class AgentSession {
     }
 
     private boolean lost() {
-        return remote && silence().compareTo(pace.patience()) > 0;
+        return remote && silence().compareTo(pace.silenceLimit()) > 0;
     }
 
     /** Records that the node's DNS and load balancers have applied a revision. */
     void applied(Revision revision) throws InterruptedException {
         if (acknowledgements.offer(acknowledgements.applied(revision))) {
-            loop.tell(new Message.RevisionApplied(node, acknowledgements::read));
+            loop.post(new Message.RevisionApplied(node, acknowledgements::read));
         }
     }
 
     /** Keeps sending heartbeats while the control loop's queue is full, or the node would reconnect and add to the load. */
-    private void tellLoop(Message message) throws InterruptedException {
+    private void postToLoop(Message message) throws InterruptedException {
         while (!loop.offer(message, untilNextCheck())) {
             if (!open()) {
                 // The loop would never hear of this session's acknowledgements again.
@@ -274,31 +274,31 @@ public final class AgentSession {
      * A leader's knowledge of a node is valid for one term. In a new term the node must reconnect, even to the same
      * manager.
      */
-    private boolean leads() {
+    private boolean isSameTerm() {
         return term.isPresent() && term.equals(loop.leadership());
     }
 
     private boolean open() {
-        return !over && !outbox.over() && !publisher.closed() && leads() && !lost();
+        return !over && !outbox.over() && !publisher.closed() && isSameTerm() && !lost();
     }
 
-    private void sendPictures() throws InterruptedException {
+    private void sendNodeStates() throws InterruptedException {
         while (open()) {
             if (!assignments.hasPieces()) {
                 pause.awaitEnd();
             }
-            var pictures = publisher.after(looked, assignments.hasPieces() ? Duration.ZERO : untilNextCheck());
-            boolean news = !looked.equals(Revision.ZERO)
-                    && !pictures.state().revision().equals(looked);
-            if (news && publisher.givesWay(node)) {
-                pictures = publisher.after(pictures.state().revision(), PollIntervals.HEAD_START);
+            var nodeStates = publisher.after(examined, assignments.hasPieces() ? Duration.ZERO : untilNextCheck());
+            boolean newRevision = !examined.equals(Revision.ZERO)
+                    && !nodeStates.state().revision().equals(examined);
+            if (newRevision && publisher.shouldDelay(node)) {
+                nodeStates = publisher.after(nodeStates.state().revision(), PollIntervals.HEAD_START);
             }
-            if (!sendStanding(pictures) || !sendPiece(pictures.state())) {
+            if (!sendMembership(nodeStates) || !sendPiece(nodeStates.state())) {
                 return;
             }
             // Send heartbeats even when the state changes constantly but nothing concerns this node.
             sendHeartbeatIfDue();
-            if (!pictures.state().revision().equals(looked) && !sendRevision(pictures)) {
+            if (!nodeStates.state().revision().equals(examined) && !sendRevision(nodeStates)) {
                 return;
             }
         }
@@ -330,20 +330,20 @@ public final class AgentSession {
     }
 
     /** Returns false if the session has ended, which includes the removal of the node. */
-    private boolean sendStanding(Pictures pictures) throws InterruptedException {
-        var state = pictures.state();
+    private boolean sendMembership(Pictures nodeStates) throws InterruptedException {
+        var state = nodeStates.state();
         var self = state.nodes().get(node);
         if (self.isEmpty()) {
             return false;
         }
-        var heartbeat = wantedHeartbeat(pictures);
-        var news = standing.next(self.get(), state, publisher.managers(), heartbeat);
-        if (news.isEmpty()) {
+        var heartbeat = wantedHeartbeat(nodeStates);
+        var update = membershipFeed.next(self.get(), state, publisher.managers(), heartbeat);
+        if (update.isEmpty()) {
             return true;
         }
-        pace.tell(heartbeat);
+        pace.announce(heartbeat);
         return send(ManagerMessage.newBuilder()
-                .setStanding(FieldFormats.without(news.get(), formats))
+                .setMembership(FieldFormats.without(update.get(), formats))
                 .build());
     }
 
@@ -357,7 +357,7 @@ public final class AgentSession {
     /** Returns false if the session has ended. */
     private boolean sendRevision(Pictures seen) throws InterruptedException {
         if (!publisher.assigning() || mayBeReplaced(seen)) {
-            looked = seen.state().revision();
+            examined = seen.state().revision();
             return true;
         }
         if (computed.isPresent() && !publisher.changedSince(computed.get())) {
@@ -365,47 +365,48 @@ public final class AgentSession {
             return true;
         }
         Pictures latest;
-        Optional<Assignments> news;
+        Optional<Assignments> update;
         try (var ticket = slots.request()) {
             if (!awaitSlot(ticket)) {
                 return false;
             }
             // The longer the queue, the more revisions one update covers.
-            latest = publisher.pictures();
-            looked = latest.state().revision();
+            latest = publisher.nodeStates();
+            examined = latest.state().revision();
             if (!publisher.assigning()) {
                 return true;
             }
-            news = nextAssignments(latest);
+            update = nextAssignments(latest);
         } catch (RuntimeException | StackOverflowError | AssertionError | LinkageError thrown) {
             // No workload is to blame. The node keeps what it has and is reported as out of sync; the next revision
             // retries.
             record(Bug.of(thrown));
             return true;
         }
-        if (!looked.equals(seen.state().revision()) && !sendStanding(latest)) {
+        if (!examined.equals(seen.state().revision()) && !sendMembership(latest)) {
             return false;
         }
-        if (news.isEmpty()) {
+        if (update.isEmpty()) {
             skip(latest.state());
             return true;
         }
-        acknowledgements.sending(looked);
+        acknowledgements.sending(examined);
         rest(latest.state(), PollIntervals.UPDATE_PACE, Duration.ZERO);
-        return send(ManagerMessage.newBuilder().setAssignments(news.get()).build());
+        return send(ManagerMessage.newBuilder().setAssignments(update.get()).build());
     }
 
     /**
      * Until the node's return is committed, a transaction that replaces its leased tasks may be on its way. Their
      * assignments must wait, or the node would start one of them.
      */
-    private boolean mayBeReplaced(Pictures pictures) {
-        return pictures.state()
+    private boolean mayBeReplaced(Pictures nodeStates) {
+        return nodeStates
+                        .state()
                         .nodes()
                         .get(node)
                         .filter(self -> self.status().state() == Node.State.DOWN)
                         .isPresent()
-                && HeartbeatInterval.hasLeases(pictures, node);
+                && HeartbeatInterval.hasLeases(nodeStates, node);
     }
 
     /** Returns false if the session has ended. A long wait is reported, or the node would be marked out of sync for it. */
@@ -429,18 +430,18 @@ public final class AgentSession {
 
     /** Passes over a revision that changes nothing for the node. */
     private void skip(ClusterState state) throws InterruptedException {
-        looked = state.revision();
-        if (acknowledgements.skipped(looked).isPresent() && acknowledgements.offer(looked)) {
-            tellLoop(new Message.RevisionApplied(node, acknowledgements::read));
+        examined = state.revision();
+        if (acknowledgements.skipped(examined).isPresent() && acknowledgements.offer(examined)) {
+            postToLoop(new Message.RevisionApplied(node, acknowledgements::read));
         }
         rest(state, PollIntervals.CHECK_PACE, PollIntervals.IDLE);
     }
 
-    private Optional<Assignments> nextAssignments(Pictures pictures) {
+    private Optional<Assignments> nextAssignments(Pictures nodeStates) {
         computed = Optional.empty();
-        var picture = pictures.picture(node);
-        var news = assignments.next(picture, pictures.state());
-        computed = Optional.of(picture).filter(_ -> assignments.isComplete());
-        return news;
+        var nodeState = nodeStates.picture(node);
+        var update = assignments.next(nodeState, nodeStates.state());
+        computed = Optional.of(nodeState).filter(_ -> assignments.isComplete());
+        return update;
     }
 }

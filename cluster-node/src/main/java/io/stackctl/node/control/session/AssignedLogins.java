@@ -17,12 +17,12 @@ public final class AssignedLogins {
     private AssignedLogins() {}
 
     /** Returns the credentials, still encrypted. */
-    public static SortedMap<ServiceId, ServiceLogins> of(ClusterState state, NodePicture picture) {
+    public static SortedMap<ServiceId, ServiceLogins> of(ClusterState state, NodePicture nodeState) {
         if (state.logins().isEmpty()) {
             return Immutable.emptyMap();
         }
         var logins = new TreeMap<ServiceId, ServiceLogins>();
-        for (var task : picture.tasks().values()) {
+        for (var task : nodeState.tasks().values()) {
             if (task.desired().compareTo(Desired.SHUTDOWN) < 0) {
                 state.logins().get(task.key().service()).ifPresent(found -> logins.put(found.service(), found));
             }

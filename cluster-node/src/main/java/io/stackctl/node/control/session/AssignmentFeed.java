@@ -36,8 +36,8 @@ final class AssignmentFeed {
     private final int formats;
     private final Comparisons comparisons;
     private final ContentChunks contents;
-    private Optional<NodePicture> told = Optional.empty();
-    private SortedMap<ServiceId, ServiceLogins> loginsTold = Immutable.emptyMap();
+    private Optional<NodePicture> lastSent = Optional.empty();
+    private SortedMap<ServiceId, ServiceLogins> sentLogins = Immutable.emptyMap();
     private long sequence;
     private boolean complete;
     private final AssignmentGuard guard;
@@ -65,62 +65,62 @@ final class AssignmentFeed {
     }
 
     /** Returns empty if this desired node state has no changes for the node. */
-    Optional<Assignments> next(NodePicture picture, ClusterState state) {
+    Optional<Assignments> next(NodePicture nodeState, ClusterState state) {
         complete = false;
-        var logins = AssignedLogins.of(state, picture);
+        var logins = AssignedLogins.of(state, nodeState);
         if (!withheld.isEmpty()) {
-            return withoutFailingParts(picture, logins, state);
+            return withoutFailingParts(nodeState, logins, state);
         }
         return Bug.attempt(
                 () -> {
-                    var message = next(picture, logins, withheld, state);
+                    var message = next(nodeState, logins, withheld, state);
                     complete = true;
                     return message;
                 },
-                _ -> withoutFailingParts(picture, logins, state));
+                _ -> withoutFailingParts(nodeState, logins, state));
     }
 
     private Optional<Assignments> withoutFailingParts(
-            NodePicture picture, SortedMap<ServiceId, ServiceLogins> logins, ClusterState state) {
-        var encodable = guard.encodable(picture, told, state);
+            NodePicture nodeState, SortedMap<ServiceId, ServiceLogins> logins, ClusterState state) {
+        var encodable = guard.encodable(nodeState, lastSent, state);
         var unopenable = guard.unopenable(missing(contentsOf(Optional.of(encodable))), encodable, state);
         return next(encodable, guard.openable(logins, state), unopenable, state);
     }
 
     /** Counts nothing as sent unless the whole message was built. */
     private Optional<Assignments> next(
-            NodePicture picture,
+            NodePicture nodeState,
             SortedMap<ServiceId, ServiceLogins> logins,
             SortedSet<AssignedFile.ContentKey> unopenable,
             ClusterState state) {
-        var delta = told.map(before -> since(before, picture));
-        boolean loggedIn = logins.equals(loginsTold);
+        var delta = lastSent.map(before -> since(before, nodeState));
+        boolean loggedIn = logins.equals(sentLogins);
         if (delta.isPresent() && delta.get().isEmpty() && loggedIn && unopenable.equals(withheld)) {
             return Optional.empty();
         }
         var message = delta.map(changes -> DesiredNodeStateCodec.toMessage(changes, knownTransit(), comparisons))
-                .orElseGet(() -> DesiredNodeStateCodec.toMessage(picture));
+                .orElseGet(() -> DesiredNodeStateCodec.toMessage(nodeState));
         if (!loggedIn) {
             AssignedLogins.add(message, logins, state);
         }
-        var named = contentsOf(Optional.of(picture));
+        var named = contentsOf(Optional.of(nodeState));
         var fresh = missing(named);
         fresh.removeAll(unopenable);
         contents.add(message, fresh, named, state);
         message.setPrecedence(state.precedence())
                 .setSequence(sequence + 1)
-                .setRevision(picture.revision().value());
+                .setRevision(nodeState.revision().value());
         var built = formats < LogFormat.HIGHEST ? FieldFormats.without(message.build(), formats) : message.build();
         sequence++;
-        told = Optional.of(picture);
-        loginsTold = logins;
+        lastSent = Optional.of(nodeState);
+        sentLogins = logins;
         withheld = unopenable;
         return Optional.of(built);
     }
 
     /** Returns the referenced secrets and configs that have not been sent to the node. */
     private SortedSet<AssignedFile.ContentKey> missing(SortedSet<AssignedFile.ContentKey> named) {
-        var sent = contentsOf(told);
+        var sent = contentsOf(lastSent);
         sent.removeAll(withheld);
         var missing = new TreeSet<>(named);
         missing.removeAll(sent);
@@ -128,7 +128,7 @@ final class AssignmentFeed {
     }
 
     private Optional<Transit> knownTransit() {
-        return told.filter(_ -> formats >= PARTIAL_TRANSIT_FORMAT).flatMap(NodePicture::transit);
+        return lastSent.filter(_ -> formats >= PARTIAL_TRANSIT_FORMAT).flatMap(NodePicture::transit);
     }
 
     private PictureDelta since(NodePicture before, NodePicture now) {
@@ -141,9 +141,9 @@ final class AssignmentFeed {
      * Returns the secrets and configs that the tasks need. A node discards those that its desired state no longer
      * references, so they must be sent again if needed later.
      */
-    private static SortedSet<AssignedFile.ContentKey> contentsOf(Optional<NodePicture> picture) {
+    private static SortedSet<AssignedFile.ContentKey> contentsOf(Optional<NodePicture> nodeState) {
         var keys = new TreeSet<AssignedFile.ContentKey>();
-        picture.ifPresent(named ->
+        nodeState.ifPresent(named ->
                 named.tasks().values().forEach(task -> task.files().forEach(file -> keys.add(file.content()))));
         return keys;
     }

@@ -38,19 +38,19 @@ final class AssignmentGuard {
     /**
      * Returns the desired node state with substitutes for the tasks that cannot be encoded.
      *
-     * @param told the state that the node already has
+     * @param sent the state that the node already has
      */
-    NodePicture encodable(NodePicture picture, Optional<NodePicture> told, ClusterState state) {
-        var tasks = new TreeMap<>(picture.tasks());
-        for (var assignment : picture.tasks().values()) {
-            encodingBug(picture, assignment).ifPresent(bug -> {
+    NodePicture encodable(NodePicture nodeState, Optional<NodePicture> sent, ClusterState state) {
+        var tasks = new TreeMap<>(nodeState.tasks());
+        for (var assignment : nodeState.tasks().values()) {
+            encodingBug(nodeState, assignment).ifPresent(bug -> {
                 var task = state.tasks().get(assignment.key()).orElseThrow();
                 report(state, task.service(), FallbackAssignments.needed(state, task), bug);
                 tasks.remove(task.key());
                 FallbackAssignments.of(
-                                state, task, told.map(last -> last.tasks().get(task.key())))
+                                state, task, sent.map(last -> last.tasks().get(task.key())))
                         .stream()
-                        .filter(substitute -> encodingBug(picture, substitute).isEmpty())
+                        .filter(substitute -> encodingBug(nodeState, substitute).isEmpty())
                         .findFirst()
                         // A running task must not vanish; without a substitute the whole message is held back.
                         .or(() -> Optional.of(assignment)
@@ -63,21 +63,21 @@ final class AssignmentGuard {
             });
         }
         return new NodePicture(
-                picture.revision(),
-                picture.node(),
+                nodeState.revision(),
+                nodeState.node(),
                 tasks,
-                picture.networks(),
-                picture.zones(),
-                picture.frontends(),
-                picture.endpoints(),
-                picture.transit(),
-                picture.services());
+                nodeState.networks(),
+                nodeState.zones(),
+                nodeState.frontends(),
+                nodeState.endpoints(),
+                nodeState.transit(),
+                nodeState.services());
     }
 
-    private static Optional<Bug> encodingBug(NodePicture picture, TaskAssignment task) {
+    private static Optional<Bug> encodingBug(NodePicture nodeState, TaskAssignment task) {
         var alone = new NodePicture(
-                picture.revision(),
-                picture.node(),
+                nodeState.revision(),
+                nodeState.node(),
                 new TreeMap<>(Map.of(task.key(), task)),
                 new TreeMap<>(),
                 new TreeMap<>(),
@@ -118,12 +118,12 @@ final class AssignmentGuard {
      * Returns the secrets and configs that cannot be decrypted. The agent does not start a task until it has them all.
      */
     SortedSet<AssignedFile.ContentKey> unopenable(
-            Collection<AssignedFile.ContentKey> keys, NodePicture picture, ClusterState state) {
+            Collection<AssignedFile.ContentKey> keys, NodePicture nodeState, ClusterState state) {
         var failing = new TreeSet<AssignedFile.ContentKey>();
         for (var key : keys) {
             Bug.in(() -> new Contents(state).of(key)).ifPresent(bug -> {
                 failing.add(key);
-                picture.tasks().values().stream()
+                nodeState.tasks().values().stream()
                         .filter(assignment -> assignment.files().stream()
                                 .anyMatch(file -> file.content().equals(key)))
                         .flatMap(assignment -> state.tasks().get(assignment.key()).stream())

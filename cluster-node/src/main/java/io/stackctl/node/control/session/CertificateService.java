@@ -57,7 +57,7 @@ public final class CertificateService extends CertificateAuthorityGrpc.Certifica
     @Override
     public void getRootCertificate(
             GetRootCertificateRequest request, StreamObserver<GetRootCertificateReply> observer) {
-        Replies.answer(
+        Replies.respond(
                 observer,
                 () -> GetRootCertificateReply.newBuilder()
                         .setRoot(Certificates.trust(publisher.state()).root())
@@ -69,7 +69,7 @@ public final class CertificateService extends CertificateAuthorityGrpc.Certifica
 
     @Override
     public void issueCertificate(IssueCertificateRequest request, StreamObserver<IssuedCertificate> observer) {
-        Replies.answer(observer, () -> {
+        Replies.respond(observer, () -> {
             var state = publisher.state();
             var trust = Certificates.trust(state);
             var role = JoinToken.parse(request.getToken())
@@ -84,7 +84,7 @@ public final class CertificateService extends CertificateAuthorityGrpc.Certifica
             }
             var node = new NodeId(DerivedId.of(state, request.getRequestId()));
             Replies.await(
-                    loop.ask(new JoinNode(
+                    loop.submit(new JoinNode(
                             new RequestId(request.getRequestId()),
                             node,
                             role,
@@ -136,10 +136,10 @@ public final class CertificateService extends CertificateAuthorityGrpc.Certifica
     }
 
     /** Returns the advertised address, using the caller's source address if no host is given. */
-    static String address(String said, String from) throws StatusException {
-        var address = PeerAddress.parse(said)
+    static String address(String message, String from) throws StatusException {
+        var address = PeerAddress.parse(message)
                 .orElseThrow(() -> Status.INVALID_ARGUMENT
-                        .withDescription("invalid address " + said + ": expected HOST:PORT")
+                        .withDescription("invalid address " + message + ": expected HOST:PORT")
                         .asException());
         return (address.host().isEmpty() ? address.withHost(from) : address).toString();
     }

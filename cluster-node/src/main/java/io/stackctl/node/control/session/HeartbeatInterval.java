@@ -13,19 +13,19 @@ import java.time.Duration;
  * time to receive the new one, so shortening the cluster's heartbeat does not make nodes count as lost.
  */
 final class HeartbeatInterval {
-    private Duration told;
+    private Duration announced;
     private Duration before;
-    private long toldAt = System.nanoTime();
+    private long announcedAt = System.nanoTime();
 
     HeartbeatInterval(Duration heartbeat) {
-        this.told = heartbeat;
+        this.announced = heartbeat;
         this.before = heartbeat;
     }
 
     /** Returns the interval for a node that supports the longer intervals of large clusters. */
-    static Duration scaled(Pictures pictures, NodeId node) {
-        var scaled = NodeLimits.heartbeat(pictures.state().nodes().size());
-        return scaled.equals(Limits.HEARTBEAT) || hasLeases(pictures, node) ? usual(pictures.state()) : scaled;
+    static Duration scaled(Pictures nodeStates, NodeId node) {
+        var scaled = NodeLimits.heartbeat(nodeStates.state().nodes().size());
+        return scaled.equals(Limits.HEARTBEAT) || hasLeases(nodeStates, node) ? usual(nodeStates.state()) : scaled;
     }
 
     /** Returns the interval that every node supports. */
@@ -35,31 +35,32 @@ final class HeartbeatInterval {
     }
 
     /** Heartbeats renew leases, which do not grow with the cluster. */
-    static boolean hasLeases(Pictures pictures, NodeId node) {
-        return pictures.byNode()
+    static boolean hasLeases(Pictures nodeStates, NodeId node) {
+        return nodeStates
+                .byNode()
                 .get(node)
                 .orElse(Table.empty())
                 .values()
                 .anyMatch(task -> task.spec().pace().lease().isPresent());
     }
 
-    synchronized void tell(Duration heartbeat) {
-        if (!heartbeat.equals(told)) {
-            before = told;
-            told = heartbeat;
-            toldAt = System.nanoTime();
+    synchronized void announce(Duration heartbeat) {
+        if (!heartbeat.equals(announced)) {
+            before = announced;
+            announced = heartbeat;
+            announcedAt = System.nanoTime();
         }
     }
 
     synchronized Duration current() {
-        return told;
+        return announced;
     }
 
     /** Returns the silence after which the node counts as lost. */
-    synchronized Duration patience() {
-        var now = told.multipliedBy(Limits.HEARTBEATS_MISSED);
+    synchronized Duration silenceLimit() {
+        var now = announced.multipliedBy(Limits.HEARTBEATS_MISSED);
         var earlier = before.multipliedBy(Limits.HEARTBEATS_MISSED);
-        boolean mayNotKnow = System.nanoTime() - toldAt < earlier.toNanos();
+        boolean mayNotKnow = System.nanoTime() - announcedAt < earlier.toNanos();
         return mayNotKnow && earlier.compareTo(now) > 0 ? earlier : now;
     }
 }

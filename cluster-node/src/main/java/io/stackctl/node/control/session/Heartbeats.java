@@ -31,11 +31,11 @@ final class Heartbeats {
         newest = number;
         if (!busy) {
             busy = true;
-            Thread.ofVirtual().name("heartbeats").start(this::answer);
+            Thread.ofVirtual().name("heartbeats").start(this::acknowledgeAll);
         }
     }
 
-    private void answer() {
+    private void acknowledgeAll() {
         try {
             for (long number = next(); number != 0; number = next()) {
                 if (lead.confirm()) {

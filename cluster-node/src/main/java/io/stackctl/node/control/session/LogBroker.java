@@ -29,8 +29,8 @@ public final class LogBroker {
 
     private final ConcurrentMap<String, LogSubscriber> takers = new ConcurrentHashMap<>();
 
-    public void subscribe(String request, LogSubscriber taker) {
-        takers.put(request, taker);
+    public void subscribe(String request, LogSubscriber subscriber) {
+        takers.put(request, subscriber);
     }
 
     public void forget(String request) {
@@ -50,26 +50,26 @@ public final class LogBroker {
     }
 
     /** Accepts one node's stream of chunks for one request. */
-    StreamObserver<LogChunk> publish(StreamObserver<PublishLogsReply> answers, Caller caller) {
+    StreamObserver<LogChunk> publish(StreamObserver<PublishLogsReply> responses, Caller caller) {
         return new StreamObserver<>() {
-            private Optional<LogSubscriber> taker = Optional.empty();
+            private Optional<LogSubscriber> subscriber = Optional.empty();
             private Optional<String> problem = Optional.empty();
-            private boolean answered;
+            private boolean responded;
 
             @Override
             public void onNext(LogChunk chunk) {
-                taker = Optional.ofNullable(takers.get(chunk.getRequestId()));
+                subscriber = Optional.ofNullable(takers.get(chunk.getRequestId()));
                 if (!chunk.getError().isEmpty()) {
                     problem = Optional.of(chunk.getError());
                 }
-                if (taker.isEmpty()) {
+                if (subscriber.isEmpty()) {
                     // The client has disconnected. Respond now, so that the node stops sending.
-                    answer();
+                    respond();
                     return;
                 }
                 try {
                     for (var line : own(caller, chunk.getLinesList())) {
-                        taker.get().line(line);
+                        subscriber.get().line(line);
                     }
                 } catch (InterruptedException e) {
                     Thread.currentThread().interrupt();
@@ -78,20 +78,20 @@ public final class LogBroker {
 
             @Override
             public void onError(Throwable cause) {
-                taker.ifPresent(LogBroker.LogSubscriber::broken);
+                subscriber.ifPresent(LogBroker.LogSubscriber::broken);
             }
 
             @Override
             public void onCompleted() {
-                taker.ifPresent(to -> to.ended(problem));
-                answer();
+                subscriber.ifPresent(to -> to.ended(problem));
+                respond();
             }
 
-            private void answer() {
-                if (!answered) {
-                    answered = true;
-                    answers.onNext(PublishLogsReply.getDefaultInstance());
-                    answers.onCompleted();
+            private void respond() {
+                if (!responded) {
+                    responded = true;
+                    responses.onNext(PublishLogsReply.getDefaultInstance());
+                    responses.onCompleted();
                 }
             }
         };

@@ -4,7 +4,7 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.wire.NodeCodec;
-import io.stackctl.wire.proto.Standing;
+import io.stackctl.wire.proto.MembershipUpdate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +16,7 @@ import java.util.function.Function;
  */
 final class MembershipFeed {
     private final Function<NodeId, Optional<Integer>> votesAs;
-    private Optional<Standing> told = Optional.empty();
+    private Optional<MembershipUpdate> sent = Optional.empty();
 
     /**
      * Creates the feed.
@@ -28,11 +28,11 @@ final class MembershipFeed {
     }
 
     /** Returns empty if nothing has changed since the last message. */
-    Optional<Standing> next(Node node, ClusterState state, List<String> managers, Duration heartbeat) {
+    Optional<MembershipUpdate> next(Node node, ClusterState state, List<String> managers, Duration heartbeat) {
         // A demoted manager stays a manager until it is removed from the voters, because the removal may need its vote
         // for a quorum.
         var votes = votesAs.apply(node.id());
-        var now = Standing.newBuilder()
+        var now = MembershipUpdate.newBuilder()
                 .setRole(NodeCodec.toMessage(votes.isPresent() ? Node.Role.MANAGER : node.role()))
                 .setIncarnation(votes.orElse(node.incarnation()))
                 .setAddress(node.status().address())
@@ -42,11 +42,11 @@ final class MembershipFeed {
                 .setCleansImages(state.settings().cleansImages())
                 .addAllManagers(managers);
         state.trust().ifPresent(trust -> now.setRoot(trust.believed()).setIssuer(trust.issuingRoot()));
-        var standing = Optional.of(now.build());
-        if (standing.equals(told)) {
+        var membership = Optional.of(now.build());
+        if (membership.equals(sent)) {
             return Optional.empty();
         }
-        told = standing;
-        return standing;
+        sent = membership;
+        return membership;
     }
 }

@@ -20,13 +20,13 @@ final class NodeProbe implements Runnable {
     private final Duration interval;
     private final Duration limit;
     private final ControlLoop loop;
-    private final BooleanSupplier moot;
+    private final BooleanSupplier unneeded;
 
     /**
      * Creates the probe.
      *
      * @param limit how long a result can matter
-     * @param moot whether to stop, because the node is back or this manager is no longer responsible for it
+     * @param unneeded whether to stop, because the node is back or this manager is no longer responsible for it
      */
     NodeProbe(
             NodeId node,
@@ -34,21 +34,21 @@ final class NodeProbe implements Runnable {
             Duration interval,
             Duration limit,
             ControlLoop loop,
-            BooleanSupplier moot) {
+            BooleanSupplier unneeded) {
         this.node = node;
         this.address = address;
         this.interval = interval;
         this.limit = limit;
         this.loop = loop;
-        this.moot = moot;
+        this.unneeded = unneeded;
     }
 
     @Override
     public void run() {
         long end = System.nanoTime() + limit.toNanos();
         try {
-            while (!moot.getAsBoolean() && System.nanoTime() - end < 0) {
-                loop.tell(new Message.Probed(node, ProbeResult.on(address)));
+            while (!unneeded.getAsBoolean() && System.nanoTime() - end < 0) {
+                loop.post(new Message.Probed(node, ProbeResult.on(address)));
                 TimeUnit.NANOSECONDS.sleep(interval.toNanos());
             }
         } catch (InterruptedException e) {

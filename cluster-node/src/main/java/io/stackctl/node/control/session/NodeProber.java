@@ -20,7 +20,7 @@ import java.util.function.Predicate;
  * does not connect promptly, because the previous leader's daemon may be stopped while its host is up.
  */
 final class NodeProber implements AutoCloseable {
-    private static final Duration LOOK = Duration.ofMinutes(1);
+    private static final Duration POLL_INTERVAL = Duration.ofMinutes(1);
 
     private final Publisher publisher;
     private final ControlLoop loop;
@@ -44,21 +44,21 @@ final class NodeProber implements AutoCloseable {
     }
 
     private void run() {
-        var looked = OptionalLong.empty();
+        var checkedAt = OptionalLong.empty();
         try {
             while (true) {
-                if (!loop.awaitLeading(LOOK)) {
+                if (!loop.awaitLeading(POLL_INTERVAL)) {
                     continue;
                 }
                 TimeUnit.NANOSECONDS.sleep(LoopLimits.PROBE.toNanos());
                 var term = loop.leadership();
-                if (term.isPresent() && !term.equals(looked)) {
-                    looked = term;
+                if (term.isPresent() && !term.equals(checkedAt)) {
+                    checkedAt = term;
                     publisher
                             .state()
                             .nodes()
                             .values()
-                            .filter(node -> !moot(node.id()))
+                            .filter(node -> !isUnneeded(node.id()))
                             .forEach(this::probe);
                 }
             }
@@ -77,12 +77,12 @@ final class NodeProber implements AutoCloseable {
         var interval = NodeLimits.heartbeat(nodes);
         var limit = Collections.max(List.of(Limits.GOODBYE_GRACE, NodeLimits.longestMeetLeader(nodes)));
         PeerAddress.parse(node.status().address())
-                .map(address -> new NodeProbe(node.id(), address, interval, limit, loop, () -> moot(node.id())))
+                .map(address -> new NodeProbe(node.id(), address, interval, limit, loop, () -> isUnneeded(node.id())))
                 .ifPresent(
                         probe -> Thread.ofVirtual().name("probe-" + node.id()).start(probe));
     }
 
-    private boolean moot(NodeId node) {
+    private boolean isUnneeded(NodeId node) {
         return present.test(node)
                 || publisher.closed()
                 || !loop.leading()

@@ -23,7 +23,7 @@ public final class RenewalService extends RenewalsGrpc.RenewalsImplBase {
 
     @Override
     public void renewCertificate(RenewCertificateRequest request, StreamObserver<IssuedCertificate> observer) {
-        Replies.answer(
+        Replies.respond(
                 observer,
                 () -> certificates.issue(caller(), request.getSigningRequest().toByteArray()));
     }

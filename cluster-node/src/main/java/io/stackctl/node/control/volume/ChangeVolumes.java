@@ -23,7 +23,7 @@ record ChangeVolumes(RequestId id, String reason, BiFunction<ClusterState, Insta
     }
 
     Revision apply(ControlLoop loop) throws StatusException, InterruptedException {
-        return Replies.await(loop.ask(this));
+        return Replies.await(loop.submit(this));
     }
 
     @Override
@@ -37,7 +37,7 @@ record ChangeVolumes(RequestId id, String reason, BiFunction<ClusterState, Insta
     }
 
     @Override
-    public Revision again(Answered answered) {
-        return answered.revision();
+    public Revision again(Answered result) {
+        return result.revision();
     }
 }

@@ -49,7 +49,7 @@ final class TransferLease implements Guard, AutoCloseable {
     private final Set<String> restarting = new TreeSet<>();
 
     private volatile Optional<StatusException> failure = Optional.empty();
-    private boolean begun;
+    private boolean started;
 
     TransferLease(Publisher publisher, ControlLoop loop, ClientProgress client, NodeId target, List<String> volumes) {
         this.publisher = publisher;
@@ -68,7 +68,7 @@ final class TransferLease implements Guard, AutoCloseable {
     void begin(Optional<NodeId> source, Set<String> occupied) throws StatusException, InterruptedException {
         noteServices(publisher.state(), source.orElse(target));
         var name = volumes.getFirst();
-        begun = true;
+        started = true;
         apply(
                 "begin",
                 (state, now) -> checked(
@@ -189,7 +189,7 @@ final class TransferLease implements Guard, AutoCloseable {
         renewer.interrupt();
         renewer.join();
         apply("commit", (state, _) -> VolumeOperations.commit(state, id));
-        begun = false;
+        started = false;
         failure = Optional.empty();
         LOG.info("{}", result);
         client.committed(result);
@@ -257,7 +257,7 @@ final class TransferLease implements Guard, AutoCloseable {
     public void close() {
         renewer.interrupt();
         try {
-            if (begun) {
+            if (started) {
                 var _ = new ChangeVolumes(
                                 "abandon the transfer of volume " + volumes.getFirst(),
                                 (state, _) -> VolumeOperations.abandon(state, id))

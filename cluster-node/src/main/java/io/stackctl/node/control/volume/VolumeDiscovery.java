@@ -84,8 +84,8 @@ public final class VolumeDiscovery {
         }
 
         @Override
-        public T again(Answered answered) {
-            return request.again(answered);
+        public T again(Answered result) {
+            return request.again(result);
         }
     }
 

@@ -52,7 +52,7 @@ public final class VolumeService extends VolumesGrpc.VolumesImplBase {
 
     @Override
     public void listVolumes(ListVolumesRequest request, StreamObserver<ListVolumesReply> observer) {
-        Replies.answer(observer, () -> {
+        Replies.respond(observer, () -> {
             var survey = nodes.survey(VolumeQuery.newBuilder()
                     .addAllNames(request.getNamesList())
                     .setSizes(request.getSizes())
@@ -65,7 +65,7 @@ public final class VolumeService extends VolumesGrpc.VolumesImplBase {
 
     @Override
     public void removeVolume(VolumeCopyRequest request, StreamObserver<VolumeChangedReply> observer) {
-        Replies.answer(observer, () -> {
+        Replies.respond(observer, () -> {
             var name = Refusals.validName(request.getName());
             var node = new NodeId(request.getNodeId());
             var reason = "remove volume " + name;
@@ -109,7 +109,7 @@ public final class VolumeService extends VolumesGrpc.VolumesImplBase {
 
     @Override
     public void forgetVolume(VolumeCopyRequest request, StreamObserver<VolumeChangedReply> observer) {
-        Replies.answer(observer, () -> {
+        Replies.respond(observer, () -> {
             var name = Refusals.validName(request.getName());
             var node = new NodeId(request.getNodeId());
             var _ = new ChangeVolumes(

@@ -20,16 +20,16 @@ public final class ClosingConnections {
     public static final Duration PAUSE = Duration.ofMillis(250);
 
     /** At least ten minutes. A client still connected by then may stay connected indefinitely. */
-    static final int MOST_LOOKS = 2_400;
+    static final int MAX_SCANS = 2_400;
 
     /** Limits scanning to a tenth of a core, however many connections the kernel tracks. */
-    private static final int PAUSE_PER_LOOK = 9;
+    private static final int PAUSE_PER_SCAN = 9;
 
     private final UnaryOperator<Set<InetAddress>> forgetClosed;
     private final Duration pause;
 
     /** The number of scans so far, by task address. */
-    private final Map<InetAddress, Integer> looks = new HashMap<>();
+    private final Map<InetAddress, Integer> scans = new HashMap<>();
 
     private boolean working;
 
@@ -44,8 +44,8 @@ public final class ClosingConnections {
 
     /** Starts watching local tasks that no longer receive new connections. Does not block. */
     public synchronized void add(Collection<InetAddress> tasks) {
-        tasks.forEach(task -> looks.put(task, 0));
-        if (!working && !looks.isEmpty()) {
+        tasks.forEach(task -> scans.put(task, 0));
+        if (!working && !scans.isEmpty()) {
             working = true;
             Thread.ofPlatform().daemon().name("closing-connections").start(this::work);
         }
@@ -57,24 +57,24 @@ public final class ClosingConnections {
 
     private void work() {
         for (var tasks = next(); !tasks.isEmpty(); tasks = next()) {
-            long begun = System.nanoTime();
+            long startedAt = System.nanoTime();
             if (note(forgetClosed.apply(tasks))) {
-                LockSupport.parkNanos(Math.max(pause.toNanos(), PAUSE_PER_LOOK * (System.nanoTime() - begun)));
+                LockSupport.parkNanos(Math.max(pause.toNanos(), PAUSE_PER_SCAN * (System.nanoTime() - startedAt)));
             }
         }
     }
 
     private synchronized Set<InetAddress> next() {
-        looks.replaceAll((_, count) -> count + 1);
-        working = !looks.isEmpty();
-        return Set.copyOf(looks.keySet());
+        scans.replaceAll((_, count) -> count + 1);
+        working = !scans.isEmpty();
+        return Set.copyOf(scans.keySet());
     }
 
     /** Whether any task needs another scan. A task added during this scan has not been scanned yet. */
     private synchronized boolean note(Set<InetAddress> connected) {
-        looks.entrySet()
+        scans.entrySet()
                 .removeIf(task ->
-                        task.getValue() >= MOST_LOOKS || (task.getValue() > 0 && !connected.contains(task.getKey())));
-        return looks.values().stream().anyMatch(count -> count > 0);
+                        task.getValue() >= MAX_SCANS || (task.getValue() > 0 && !connected.contains(task.getKey())));
+        return scans.values().stream().anyMatch(count -> count > 0);
     }
 }

@@ -55,28 +55,28 @@ record Connection(ByteBuffer attributes) {
      * Returns the attributes that make the kernel list only matching connections. Kernels before Linux 5.8 ignore them
      * and list everything.
      *
-     * @param answering the reply source address; pass it only if {@link #filtersByAnswers} is true
+     * @param replyAddress the reply source address; pass it only if {@link #filtersByReplyAddress} is true
      */
-    static byte[] filter(Optional<Inet4Address> answering, boolean datagrams) {
-        if (answering.isEmpty() && !datagrams) {
+    static byte[] filter(Optional<Inet4Address> replyAddress, boolean datagrams) {
+        if (replyAddress.isEmpty() && !datagrams) {
             return NOTHING;
         }
         return joined(
                 datagrams ? nested(ORIGINAL, nested(TRANSPORT, attribute(PROTOCOL, new byte[] {UDP}))) : NOTHING,
-                answering
+                replyAddress
                         .map(address -> nested(REPLY, nested(ADDRESSES, attribute(SOURCE, address.getAddress()))))
                         .orElse(NOTHING),
                 nested(
                         FILTER,
                         attribute(OF_ORIGINAL, datagrams ? BY_PROTOCOL : 0),
-                        attribute(OF_REPLY, answering.isPresent() ? BY_SOURCE : 0)));
+                        attribute(OF_REPLY, replyAddress.isPresent() ? BY_SOURCE : 0)));
     }
 
     /**
      * Some kernels before 5.16 list nothing when filtering by reply address. {@code release} is the output of {@code
      * uname -r}.
      */
-    static boolean filtersByAnswers(String release) {
+    static boolean filtersByReplyAddress(String release) {
         return release.matches("(5\\.(1[6-9])|[6-9]\\.|[1-9]\\d+\\.).*");
     }
 
@@ -91,11 +91,11 @@ record Connection(ByteBuffer attributes) {
                 find(attributes, ZONE).map(zone -> attribute(ZONE, bytes(zone))).orElse(NOTHING));
     }
 
-    InetAddress answering() {
+    InetAddress replyAddress() {
         return address(REPLY, SOURCE, IPV6_SOURCE);
     }
 
-    InetAddress asked() {
+    InetAddress originalDestination() {
         return address(ORIGINAL, DESTINATION, IPV6_DESTINATION);
     }
 

@@ -27,12 +27,13 @@ public final class ConnectionTable implements AutoCloseable {
     private static final int MOST_READINGS = 4;
 
     private static final int TRIES = 3;
-    private static final boolean BY_ANSWERS = Connection.filtersByAnswers(System.getProperty("os.version", ""));
+    private static final boolean FILTERS_BY_REPLY_ADDRESS =
+            Connection.filtersByReplyAddress(System.getProperty("os.version", ""));
 
     /** Kept open, because closing such a socket blocks until the kernel has cleaned up after the last rule change. */
     private Optional<KernelConnections> kernel = Optional.empty();
 
-    private String trouble = "";
+    private String problem = "";
     private boolean closed;
 
     /** Returns why the kernel denies this process access to connection tracking, or empty if it has access. */
@@ -51,11 +52,11 @@ public final class ConnectionTable implements AutoCloseable {
      * a warning and leaves the entries.
      */
     public void forget(Collection<ConnectionSelector> all) {
-        var byAnswering = all.stream().collect(Collectors.groupingBy(ConnectionSelector::answering));
+        var byReplyAddress = all.stream().collect(Collectors.groupingBy(ConnectionSelector::replyAddress));
         remove(
-                byAnswering.keySet(),
+                byReplyAddress.keySet(),
                 all.stream().allMatch(ConnectionSelector::datagrams),
-                connection -> byAnswering.getOrDefault(connection.answering(), List.of()).stream()
+                connection -> byReplyAddress.getOrDefault(connection.replyAddress(), List.of()).stream()
                         .anyMatch(some -> some.include(connection)));
     }
 
@@ -67,8 +68,9 @@ public final class ConnectionTable implements AutoCloseable {
     public Set<InetAddress> forgetClosed(Set<InetAddress> tasks) {
         var connected = new HashSet<InetAddress>();
         remove(tasks, false, connection -> {
-            var task = connection.answering();
-            var closed = task.equals(connection.asked()) ? Optional.<Boolean>empty() : connection.isClosed();
+            var task = connection.replyAddress();
+            var closed =
+                    task.equals(connection.originalDestination()) ? Optional.<Boolean>empty() : connection.isClosed();
             if (closed.equals(Optional.of(false))) {
                 connected.add(task);
             }
@@ -78,45 +80,49 @@ public final class ConnectionTable implements AutoCloseable {
     }
 
     /** {@code ended} selects which of the connections served by these addresses to delete. */
-    private synchronized void remove(Set<InetAddress> answering, boolean datagrams, Predicate<Connection> ended) {
+    private synchronized void remove(Set<InetAddress> replyAddresses, boolean datagrams, Predicate<Connection> ended) {
         for (int tries = 1; tries <= TRIES && !closed; tries++) {
             try {
-                removeOnce(answering, datagrams, ended);
+                removeOnce(replyAddresses, datagrams, ended);
                 return;
             } catch (IOException failure) {
                 // The sockets may still hold part of a response.
                 closeSockets();
-                var words = String.valueOf(failure.getMessage());
-                if (tries == TRIES && !words.equals(trouble)) {
+                var text = String.valueOf(failure.getMessage());
+                if (tries == TRIES && !text.equals(problem)) {
                     LOG.warn(
                             "cannot delete connection tracking entries, so connections stay pinned to removed tasks: {}",
-                            words);
-                    trouble = words;
+                            text);
+                    problem = text;
                 }
             }
         }
     }
 
-    private void removeOnce(Set<InetAddress> answering, boolean datagrams, Predicate<Connection> ended)
+    private void removeOnce(Set<InetAddress> replyAddresses, boolean datagrams, Predicate<Connection> ended)
             throws IOException {
-        var ipv4 = answering.stream()
+        var ipv4 = replyAddresses.stream()
                 .filter(Inet4Address.class::isInstance)
                 .map(Inet4Address.class::cast)
                 .toList();
-        if (BY_ANSWERS && ipv4.size() <= (datagrams ? 1 : MOST_READINGS)) {
+        if (FILTERS_BY_REPLY_ADDRESS && ipv4.size() <= (datagrams ? 1 : MOST_READINGS)) {
             for (var address : ipv4) {
-                remove(KernelConnections.IPV4, Connection.filter(Optional.of(address), datagrams), answering, ended);
+                remove(
+                        KernelConnections.IPV4,
+                        Connection.filter(Optional.of(address), datagrams),
+                        replyAddresses,
+                        ended);
             }
         } else if (!ipv4.isEmpty()) {
-            remove(KernelConnections.IPV4, Connection.filter(Optional.empty(), datagrams), answering, ended);
+            remove(KernelConnections.IPV4, Connection.filter(Optional.empty(), datagrams), replyAddresses, ended);
         }
         // When filtering by an IPv6 address, many kernels list all connections except the matching ones.
-        if (ipv4.size() < answering.size()) {
-            remove(KernelConnections.IPV6, Connection.filter(Optional.empty(), datagrams), answering, ended);
+        if (ipv4.size() < replyAddresses.size()) {
+            remove(KernelConnections.IPV6, Connection.filter(Optional.empty(), datagrams), replyAddresses, ended);
         }
     }
 
-    private void remove(int family, byte[] filter, Set<InetAddress> answering, Predicate<Connection> ended)
+    private void remove(int family, byte[] filter, Set<InetAddress> replyAddresses, Predicate<Connection> ended)
             throws IOException {
         if (kernel.isEmpty()) {
             kernel = Optional.of(new KernelConnections());
@@ -124,7 +130,7 @@ public final class ConnectionTable implements AutoCloseable {
         var open = kernel.orElseThrow();
         var found = new ArrayList<byte[]>();
         open.list(family, filter, connection -> {
-            if (answering.contains(connection.answering()) && ended.test(connection)) {
+            if (replyAddresses.contains(connection.replyAddress()) && ended.test(connection)) {
                 found.add(connection.name());
             }
             if (found.size() == KernelConnections.REMOVED_AT_ONCE) {
@@ -133,7 +139,7 @@ public final class ConnectionTable implements AutoCloseable {
             }
         });
         open.remove(family, found);
-        trouble = "";
+        problem = "";
     }
 
     /** Closes the sockets. No entries are deleted afterwards. */

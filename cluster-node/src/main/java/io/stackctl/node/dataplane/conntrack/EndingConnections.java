@@ -40,11 +40,11 @@ public final class EndingConnections {
      * Waits until no deletions are pending for these addresses, so that new connections are not deleted with the old
      * ones.
      */
-    public synchronized void await(Predicate<InetAddress> answering) throws InterruptedException {
+    public synchronized void await(Predicate<InetAddress> replyAddress) throws InterruptedException {
         while (working
                 && Stream.concat(waiting.stream(), taken.stream())
-                        .map(ConnectionSelector::answering)
-                        .anyMatch(answering)) {
+                        .map(ConnectionSelector::replyAddress)
+                        .anyMatch(replyAddress)) {
             wait();
         }
     }

@@ -76,16 +76,16 @@ final class KernelConnections implements AutoCloseable {
             requests[i] = NetlinkMessages.request(REMOVE, flags, i, family, names.get(i));
         }
         removing.send(ByteBuffer.wrap(NetlinkMessages.joined(requests)));
-        for (int answered = -1; answered != last; ) {
-            var answer = NetlinkMessages.next(removing.receive());
-            require(HARMLESS.contains(answer.errno()), "remove a connection", answer);
-            answered = answer.sequence();
+        for (int acknowledged = -1; acknowledged != last; ) {
+            var response = NetlinkMessages.next(removing.receive());
+            require(HARMLESS.contains(response.errno()), "remove a connection", response);
+            acknowledged = response.sequence();
         }
     }
 
-    private static void require(boolean done, String what, NetlinkMessages.Message answer) throws IOException {
+    private static void require(boolean done, String what, NetlinkMessages.Message response) throws IOException {
         if (!done) {
-            throw new IOException("the kernel refused to " + what + " (errno " + answer.errno()
+            throw new IOException("the kernel refused to " + what + " (errno " + response.errno()
                     + "); this requires the nf_conntrack_netlink kernel module and a daemon with CAP_NET_ADMIN");
         }
     }

@@ -72,7 +72,7 @@ final class NetlinkSocket implements AutoCloseable {
     }
 
     private interface Call {
-        long make() throws Throwable;
+        long call() throws Throwable;
     }
 
     private long checked(String name, Call call) throws IOException {
@@ -86,7 +86,7 @@ final class NetlinkSocket implements AutoCloseable {
 
     private static long result(Call call) {
         try {
-            return call.make();
+            return call.call();
         } catch (RuntimeException | Error own) {
             throw own;
         } catch (Throwable impossible) {

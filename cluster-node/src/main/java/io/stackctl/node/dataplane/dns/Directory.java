@@ -11,16 +11,17 @@ import java.util.Optional;
  */
 public interface Directory {
     /** Returns the container with this address, or empty if stackctl does not know it. */
-    Optional<DnsTable.Client> client(InetAddress asking);
+    Optional<DnsTable.Client> client(InetAddress client);
 
     /**
      * Returns the addresses of a name on a network, or empty if the network has no such name.
      *
      * @param name in lower case, without a trailing dot
      * @param stack on a shared network, the stack whose names to search; empty for all stacks
-     * @param asker the task that sent the query; it also sees its unhealthy peers
+     * @param clientTask the task that sent the query; it also sees its unhealthy peers
      */
-    Optional<List<InetAddress>> addresses(String network, String name, Optional<String> stack, Optional<TaskKey> asker);
+    Optional<List<InetAddress>> addresses(
+            String network, String name, Optional<String> stack, Optional<TaskKey> clientTask);
 
     /** Whether the name, in lower case, is the full name of a service on the network, with or without tasks. */
     default boolean hasService(String network, String name) {

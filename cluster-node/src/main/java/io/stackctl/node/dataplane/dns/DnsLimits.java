@@ -22,7 +22,7 @@ public final class DnsLimits {
     public static final int QUERY_BYTES = 4096;
 
     /** Maximum UDP response size, whatever size the client advertises. */
-    public static final int UDP_ANSWER_BYTES = 4096;
+    public static final int UDP_RESPONSE_BYTES = 4096;
 
     /**
      * Timeout before the next upstream resolver is tried. The third is reached within a client's usual timeout of 5 s.

@@ -84,8 +84,8 @@ public final class DnsServer implements AutoCloseable {
     }
 
     /** Returns the number of queries resolved locally. */
-    public long answered() {
-        return responder.answered();
+    public long resolvedLocally() {
+        return responder.resolvedLocally();
     }
 
     /** Returns the number of queries forwarded to upstream resolvers. */

@@ -27,13 +27,13 @@ public record DnsTable(Map<InetAddress, Client> clients, Map<String, Zone> zones
     }
 
     @Override
-    public Optional<Client> client(InetAddress asking) {
-        return Optional.ofNullable(clients.get(asking));
+    public Optional<Client> client(InetAddress client) {
+        return Optional.ofNullable(clients.get(client));
     }
 
     @Override
     public Optional<List<InetAddress>> addresses(
-            String network, String name, Optional<String> stack, Optional<TaskKey> asker) {
+            String network, String name, Optional<String> stack, Optional<TaskKey> clientTask) {
         return Optional.ofNullable(zones.get(network)).flatMap(zone -> zone.find(name, stack));
     }
 
@@ -91,7 +91,7 @@ public record DnsTable(Map<InetAddress, Client> clients, Map<String, Zone> zones
         }
 
         /** No resolver. A container that is only on internal networks must not reach the outside through DNS either. */
-        record Nobody() implements Outside {}
+        record NoResolver() implements Outside {}
     }
 
     /**

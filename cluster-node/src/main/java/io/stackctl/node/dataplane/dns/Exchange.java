@@ -56,18 +56,18 @@ final class Exchange {
     }
 
     void start() {
-        loop.execute(this::askNext);
+        loop.execute(this::tryNextServer);
     }
 
-    private void askNext() {
+    private void tryNextServer() {
         if (nextServer == servers.size()) {
             finish(lastResort.orElseGet(() -> Messages.empty(query, ResponseCode.SERVER_FAILURE)));
             return;
         }
-        ask(servers.get(nextServer++), false);
+        send(servers.get(nextServer++), false);
     }
 
-    private void ask(InetSocketAddress server, boolean tcp) {
+    private void send(InetSocketAddress server, boolean tcp) {
         int id = upstream.newId();
         ChannelFuture connected = tcp
                 ? UpstreamSockets.connectTcp(upstream.loops(), loop, server, this::received, this::failed)
@@ -98,7 +98,7 @@ final class Exchange {
         attempt(channel).ifPresent(attempt -> {
             upstream.silent(attempt.server());
             end(attempt);
-            askNext();
+            tryNextServer();
         });
     }
 
@@ -111,14 +111,14 @@ final class Exchange {
                 case UNHELPFUL -> {
                     end(attempt);
                     lastResort = Optional.of(message);
-                    askNext();
+                    tryNextServer();
                 }
-                case ANSWER -> {
-                    upstream.answered(attempt.server());
+                case RESPONSE -> {
+                    upstream.responded(attempt.server());
                     end(attempt);
                     if (complete && !attempt.tcp() && Messages.isTruncated(message)) {
                         lastResort = Optional.of(message);
-                        ask(attempt.server(), true);
+                        send(attempt.server(), true);
                     } else {
                         finish(message);
                     }

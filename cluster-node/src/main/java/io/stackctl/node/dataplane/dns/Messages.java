@@ -58,16 +58,16 @@ final class Messages {
 
     /** Encodes a response with a code and no records. */
     static byte[] empty(Query query, ResponseCode code) {
-        return finish(query, start(query, 0, code, Query.PLAIN_ANSWER_BYTES));
+        return finish(query, start(query, 0, code, Query.PLAIN_RESPONSE_BYTES));
     }
 
     /** Encodes an empty response with the truncated flag, so that the client retries over TCP. */
     static byte[] truncated(Query query) {
-        return finish(query, start(query, FLAG_TRUNCATED, ResponseCode.NO_ERROR, Query.PLAIN_ANSWER_BYTES));
+        return finish(query, start(query, FLAG_TRUNCATED, ResponseCode.NO_ERROR, Query.PLAIN_RESPONSE_BYTES));
     }
 
     /** Encodes only a header, for a message whose question could not be parsed. */
-    static byte[] headerOnly(Received.Unanswerable message) {
+    static byte[] headerOnly(Received.Malformed message) {
         ByteBuffer out = ByteBuffer.allocate(Query.HEADER_BYTES);
         out.putShort((short) message.id());
         // Echo the opcode and the other bits that the client controls.
@@ -106,7 +106,7 @@ final class Messages {
             // Confirm EDNS support to a client that uses it, or it may assume we have none (RFC 6891, 6.1.1).
             out.putShort(10, (short) 1);
             out.put((byte) 0).putShort((short) DnsRecordType.OPT.intValue());
-            out.putShort((short) DnsLimits.UDP_ANSWER_BYTES).putInt(0).putShort((short) 0);
+            out.putShort((short) DnsLimits.UDP_RESPONSE_BYTES).putInt(0).putShort((short) 0);
         }
         return written(out);
     }

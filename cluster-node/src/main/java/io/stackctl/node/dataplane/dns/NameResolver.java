@@ -20,10 +20,10 @@ final class NameResolver {
     private static final String TASKS = "tasks.";
 
     private final Directory directory;
-    private final Map<Asked, Rotation> rotations = new ConcurrentHashMap<>();
+    private final Map<Lookup, Rotation> rotations = new ConcurrentHashMap<>();
 
     /** An existing name, together with the context in which a client looks it up. */
-    private record Asked(String network, String name, Optional<String> stack, Optional<TaskKey> asker) {}
+    private record Lookup(String network, String name, Optional<String> stack, Optional<TaskKey> clientTask) {}
 
     NameResolver(Directory directory) {
         this.directory = directory;
@@ -42,19 +42,19 @@ final class NameResolver {
     }
 
     /** The name under which a client counts against shared limits. */
-    String stack(InetAddress asking) {
-        return client(asking)
+    String stack(InetAddress source) {
+        return client(source)
                 .flatMap(client -> client.stack()
                         .or(() -> client.task().map(task -> task.service().value())))
                 .orElse("");
     }
 
-    Outside outside(InetAddress asking) {
-        return client(asking).map(Client::outside).orElseGet(Outside.HostResolvers::new);
+    Outside outside(InetAddress client) {
+        return client(client).map(Client::outside).orElseGet(Outside.HostResolvers::new);
     }
 
-    Found find(InetAddress asking, Question question) {
-        var client = client(asking).orElseGet(() -> Client.on(List.of()));
+    Found find(InetAddress source, Question question) {
+        var client = client(source).orElseGet(() -> Client.on(List.of()));
         var networks = client.networks();
         if (networks.isEmpty() || !question.isInternet()) {
             return new Found.Unknown();
@@ -135,24 +135,25 @@ final class NameResolver {
         return own.isEmpty() ? known(networks, name, Optional.empty(), client.task()) : own;
     }
 
-    private List<Rotation> known(List<String> networks, String name, Optional<String> stack, Optional<TaskKey> asker) {
+    private List<Rotation> known(
+            List<String> networks, String name, Optional<String> stack, Optional<TaskKey> clientTask) {
         return networks.stream()
-                .map(network -> new Asked(network, name, stack, asker))
-                .flatMap(asked -> rotation(asked).stream())
+                .map(network -> new Lookup(network, name, stack, clientTask))
+                .flatMap(lookup -> rotation(lookup).stream())
                 .toList();
     }
 
-    private Optional<Rotation> rotation(Asked asked) {
-        var known = Optional.ofNullable(rotations.get(asked));
+    private Optional<Rotation> rotation(Lookup lookup) {
+        var known = Optional.ofNullable(rotations.get(lookup));
         return known.isPresent()
                 ? known
                 : directory
-                        .addresses(asked.network(), asked.name(), asked.stack(), asked.asker())
-                        .map(addresses -> rotations.computeIfAbsent(asked, _ -> new Rotation(addresses)));
+                        .addresses(lookup.network(), lookup.name(), lookup.stack(), lookup.clientTask())
+                        .map(addresses -> rotations.computeIfAbsent(lookup, _ -> new Rotation(addresses)));
     }
 
-    private Optional<Client> client(InetAddress asking) {
-        return directory.client(asking);
+    private Optional<Client> client(InetAddress client) {
+        return directory.client(client);
     }
 
     private Found hostName(List<String> networks, String name) {

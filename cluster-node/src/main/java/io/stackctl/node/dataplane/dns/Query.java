@@ -14,7 +14,7 @@ final class Query implements Received {
     static final int CLASS_ANY = 255;
 
     /** Maximum UDP response size for a client without EDNS (RFC 1035, 4.2.1). */
-    static final int PLAIN_ANSWER_BYTES = 512;
+    static final int PLAIN_RESPONSE_BYTES = 512;
 
     private static final int TYPE_OPT = 41;
     private static final int FLAGS_RESPONSE = 0x8000;
@@ -43,14 +43,14 @@ final class Query implements Received {
             return new Received.Noise();
         }
         if ((flags & FLAGS_OPCODE) != 0) {
-            return new Received.Unanswerable(id, flags, ResponseCode.NOT_IMPLEMENTED);
+            return new Received.Malformed(id, flags, ResponseCode.NOT_IMPLEMENTED);
         }
         int questions = Short.toUnsignedInt(in.getShort());
         int others = Short.toUnsignedInt(in.getShort()) + Short.toUnsignedInt(in.getShort());
         int additional = Short.toUnsignedInt(in.getShort());
         Optional<Question> question = questions == 1 ? Question.read(in) : Optional.empty();
         if (question.isEmpty()) {
-            return new Received.Unanswerable(id, flags, ResponseCode.FORMAT_ERROR);
+            return new Received.Malformed(id, flags, ResponseCode.FORMAT_ERROR);
         }
         Optional<Integer> edns = others == 0 ? ednsBytes(in, additional) : Optional.empty();
         return new Query(bytes, question.get(), edns);
@@ -91,8 +91,8 @@ final class Query implements Received {
     }
 
     /** Returns the largest UDP response that this client accepts, capped at {@code bound}. */
-    int udpAnswerBytes(int bound) {
-        return Math.clamp(ednsBytes.orElse(PLAIN_ANSWER_BYTES), PLAIN_ANSWER_BYTES, bound);
+    int udpResponseBytes(int bound) {
+        return Math.clamp(ednsBytes.orElse(PLAIN_RESPONSE_BYTES), PLAIN_RESPONSE_BYTES, bound);
     }
 
     /** Returns the question section as received, with its case preserved. */

@@ -1,9 +1,9 @@
 package io.stackctl.node.dataplane.dns;
 
 /** The result of parsing a client's message. */
-sealed interface Received permits Query, Received.Unanswerable, Received.Noise {
+sealed interface Received permits Query, Received.Malformed, Received.Noise {
     /** A message with a header but no usable question. The response contains only the code. */
-    record Unanswerable(int id, int flags, ResponseCode code) implements Received {}
+    record Malformed(int id, int flags, ResponseCode code) implements Received {}
 
     /** A message that is too short for a header or is itself a response. It is dropped. */
     record Noise() implements Received {}

@@ -10,7 +10,7 @@ enum Reply {
     /** The server could not resolve the query; another server might. */
     UNHELPFUL,
     /** A response to return to the client, including NXDOMAIN. */
-    ANSWER;
+    RESPONSE;
 
     private static final int FLAG_RESPONSE = 0x8000;
 
@@ -31,10 +31,10 @@ enum Reply {
             return unhelpful ? UNHELPFUL : FOREIGN;
         }
         in.position(Query.HEADER_BYTES);
-        Optional<Question> answered = questions == 1 ? Question.read(in) : Optional.empty();
-        if (!answered.equals(Optional.of(query.question()))) {
+        Optional<Question> question = questions == 1 ? Question.read(in) : Optional.empty();
+        if (!question.equals(Optional.of(query.question()))) {
             return FOREIGN;
         }
-        return unhelpful ? UNHELPFUL : ANSWER;
+        return unhelpful ? UNHELPFUL : RESPONSE;
     }
 }

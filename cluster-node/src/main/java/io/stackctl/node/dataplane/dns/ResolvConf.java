@@ -62,12 +62,12 @@ final class ResolvConf {
     }
 
     private static Stream<InetAddress> server(String line) {
-        String[] words = line.strip().split("\\s+", -1);
-        if (words.length < 2 || !words[0].equals("nameserver")) {
+        String[] fields = line.strip().split("\\s+", -1);
+        if (fields.length < 2 || !fields[0].equals("nameserver")) {
             return Stream.empty();
         }
         try {
-            return Stream.of(InetAddress.ofLiteral(words[1]));
+            return Stream.of(InetAddress.ofLiteral(fields[1]));
         } catch (IllegalArgumentException _) {
             // The C library also skips entries that it cannot parse, such as a missing interface after "%".
             return Stream.empty();

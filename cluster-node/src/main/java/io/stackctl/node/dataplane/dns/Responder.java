@@ -8,10 +8,10 @@ import java.util.function.Consumer;
 
 /** Responds to a client's query, either from our names or by forwarding it upstream. */
 final class Responder {
-    private static final int TCP_ANSWER_BYTES = 0xFFFF;
+    private static final int TCP_RESPONSE_BYTES = 0xFFFF;
 
     private final Upstream upstream;
-    private final LongAdder answered = new LongAdder();
+    private final LongAdder resolvedLocally = new LongAdder();
     private final LongAdder passedOn = new LongAdder();
     /** Empty just after the daemon starts. Queries then get no response, so clients retry. */
     private volatile Optional<NameResolver> names = Optional.empty();
@@ -30,8 +30,8 @@ final class Responder {
     }
 
     /** Returns the number of queries for our names. */
-    long answered() {
-        return answered.sum();
+    long resolvedLocally() {
+        return resolvedLocally.sum();
     }
 
     /** Returns the number of queries for external names. */
@@ -40,19 +40,19 @@ final class Responder {
     }
 
     /** Handles a UDP query. Sends at most one response, within the size that the client accepts. */
-    void overUdp(InetAddress client, byte[] message, EventLoop loop, Consumer<byte[]> answer) {
-        respond(client, message, false, loop, answer);
+    void overUdp(InetAddress client, byte[] message, EventLoop loop, Consumer<byte[]> response) {
+        respond(client, message, false, loop, response);
     }
 
     /** Handles a TCP query. Sends at most one response. */
-    void overTcp(InetAddress client, byte[] message, EventLoop loop, Consumer<byte[]> answer) {
-        respond(client, message, true, loop, answer);
+    void overTcp(InetAddress client, byte[] message, EventLoop loop, Consumer<byte[]> response) {
+        respond(client, message, true, loop, response);
     }
 
-    private void respond(InetAddress client, byte[] message, boolean tcp, EventLoop loop, Consumer<byte[]> answer) {
+    private void respond(InetAddress client, byte[] message, boolean tcp, EventLoop loop, Consumer<byte[]> response) {
         switch (Query.read(message)) {
-            case Query query -> names.ifPresent(known -> respond(client, query, known, tcp, loop, answer));
-            case Received.Unanswerable unanswerable -> answer.accept(Messages.headerOnly(unanswerable));
+            case Query query -> names.ifPresent(known -> respond(client, query, known, tcp, loop, response));
+            case Received.Malformed malformed -> response.accept(Messages.headerOnly(malformed));
             case Received.Noise() -> {
                 // The sender expects no response.
             }
@@ -65,23 +65,23 @@ final class Responder {
             NameResolver current,
             boolean tcp,
             EventLoop loop,
-            Consumer<byte[]> answer) {
-        int maxBytes = tcp ? TCP_ANSWER_BYTES : query.udpAnswerBytes(DnsLimits.UDP_ANSWER_BYTES);
+            Consumer<byte[]> response) {
+        int maxBytes = tcp ? TCP_RESPONSE_BYTES : query.udpResponseBytes(DnsLimits.UDP_RESPONSE_BYTES);
         var found = current.find(client, query.question());
-        (found instanceof NameResolver.Found.Unknown ? passedOn : answered).increment();
+        (found instanceof NameResolver.Found.Unknown ? passedOn : resolvedLocally).increment();
         switch (found) {
             case NameResolver.Found.Addresses(var addresses) ->
-                answer.accept(Messages.addresses(query, addresses, maxBytes));
-            case NameResolver.Found.HostName(var name) -> answer.accept(Messages.hostName(query, name, maxBytes));
+                response.accept(Messages.addresses(query, addresses, maxBytes));
+            case NameResolver.Found.HostName(var name) -> response.accept(Messages.hostName(query, name, maxBytes));
             case NameResolver.Found.Unknown() ->
                 // A UDP client is told to retry over TCP, so fetching the complete response for it would be wasted.
-                upstream.ask(
+                upstream.forward(
                         current.stack(client),
                         query,
                         current.outside(client),
                         tcp,
                         loop,
-                        reply -> answer.accept(reply.length <= maxBytes ? reply : Messages.truncated(query)));
+                        reply -> response.accept(reply.length <= maxBytes ? reply : Messages.truncated(query)));
         }
     }
 }

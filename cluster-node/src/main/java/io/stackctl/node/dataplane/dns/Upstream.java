@@ -54,27 +54,28 @@ final class Upstream {
      * @param stack the stack whose share of the pending queries this one uses
      * @param complete whether to fetch a truncated response again over TCP
      */
-    void ask(String stack, Query query, Outside outside, boolean complete, EventLoop loop, Consumer<byte[]> answer) {
+    void forward(
+            String stack, Query query, Outside outside, boolean complete, EventLoop loop, Consumer<byte[]> response) {
         List<InetSocketAddress> servers = servers(outside);
         if (servers.isEmpty()) {
-            answer.accept(Messages.empty(query, refusal(outside)));
+            response.accept(Messages.empty(query, refusal(outside)));
             return;
         }
         var permit = inFlight.tryAcquire(stack);
         if (permit.isEmpty()) {
-            answer.accept(Messages.empty(query, ResponseCode.SERVER_FAILURE));
+            response.accept(Messages.empty(query, ResponseCode.SERVER_FAILURE));
             return;
         }
         var exchange = new Exchange(this, query, servers, complete, loop, reply -> {
             permit.get().close();
-            answer.accept(reply);
+            response.accept(reply);
         });
         exchange.start();
     }
 
     private static ResponseCode refusal(Outside outside) {
         return switch (outside) {
-            case Outside.Nobody() -> ResponseCode.REFUSED;
+            case Outside.NoResolver() -> ResponseCode.REFUSED;
             case Outside.HostResolvers() -> ResponseCode.SERVER_FAILURE;
             case Outside.Servers _ -> ResponseCode.SERVER_FAILURE;
         };
@@ -87,7 +88,7 @@ final class Upstream {
                 yield own.containsAll(named) ? resolvConf.servers() : named;
             }
             case Outside.Servers(var given) -> given;
-            case Outside.Nobody() -> List.of();
+            case Outside.NoResolver() -> List.of();
         };
         long now = System.nanoTime();
         return addresses.stream()
@@ -103,9 +104,9 @@ final class Upstream {
         return until != null && until - now > 0;
     }
 
-    void answered(InetSocketAddress server) {
+    void responded(InetSocketAddress server) {
         penalties.remove(server);
-        health.answered(server);
+        health.responded(server);
     }
 
     void silent(InetSocketAddress server) {

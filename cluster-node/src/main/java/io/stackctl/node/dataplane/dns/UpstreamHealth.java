@@ -24,7 +24,7 @@ final class UpstreamHealth {
     private final Supplier<List<InetSocketAddress>> servers;
     private final Duration timeout;
     private final Set<InetSocketAddress> silent = ConcurrentHashMap.newKeySet();
-    private volatile boolean everAnswered;
+    private volatile boolean everResponded;
 
     /** {@code servers} supplies the host's resolvers. Those that a service names for itself are ignored. */
     UpstreamHealth(Supplier<List<InetSocketAddress>> servers, Duration timeout) {
@@ -32,10 +32,10 @@ final class UpstreamHealth {
         this.timeout = timeout;
     }
 
-    void answered(InetSocketAddress server) {
+    void responded(InetSocketAddress server) {
         silent.remove(server);
-        if (!everAnswered && servers.get().contains(server)) {
-            everAnswered = true;
+        if (!everResponded && servers.get().contains(server)) {
+            everResponded = true;
         }
     }
 
@@ -50,14 +50,14 @@ final class UpstreamHealth {
         var current = servers.get();
         silent.retainAll(current);
         if (current.isEmpty()) {
-            return everAnswered
+            return everResponded
                     ? Optional.of("the host no longer has a DNS server; add a nameserver to /etc/resolv.conf")
                     : Optional.empty();
         }
         if (!silent.containsAll(current)) {
             return Optional.empty();
         }
-        if (!everAnswered) {
+        if (!everResponded) {
             // Only further queries of tasks keep the result undecided.
             silent.clear();
             throw new IOException("the host's DNS servers have not responded since the daemon started");

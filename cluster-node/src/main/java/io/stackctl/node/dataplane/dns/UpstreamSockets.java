@@ -39,7 +39,7 @@ final class UpstreamSockets {
                 .option(ChannelOption.ALLOCATOR, loops.allocator())
                 .option(
                         ChannelOption.RECVBUF_ALLOCATOR,
-                        new FixedRecvByteBufAllocator(DnsLimits.UDP_ANSWER_BYTES).maxMessagesPerRead(1))
+                        new FixedRecvByteBufAllocator(DnsLimits.UDP_RESPONSE_BYTES).maxMessagesPerRead(1))
                 .handler(new Inbound(received, broken))
                 .connect(server);
     }

@@ -21,9 +21,9 @@ final class BackendLists {
     }
 
     /** Returns empty if a client that is not a node connects to the transit address. */
-    Optional<Backends> of(InetAddress asked, InetAddress client) {
+    Optional<Backends> of(InetAddress destination, InetAddress client) {
         var transit = shared.transit().get();
-        if (!transit.isAsked(asked)) {
+        if (!transit.isOwnAddress(destination)) {
             return Optional.of(all);
         }
         return transit.lets(client) ? Optional.of(own) : Optional.empty();

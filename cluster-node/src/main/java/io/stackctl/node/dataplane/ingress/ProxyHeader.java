@@ -24,9 +24,9 @@ final class ProxyHeader {
     private ProxyHeader() {}
 
     /** The addresses are the two ends of one socket, so they have the same family. */
-    static ByteBuf of(InetSocketAddress client, InetSocketAddress asked) {
+    static ByteBuf of(InetSocketAddress client, InetSocketAddress target) {
         byte[] source = bytes(client.getAddress());
-        byte[] destination = bytes(asked.getAddress());
+        byte[] destination = bytes(target.getAddress());
         return Unpooled.buffer()
                 .writeBytes(SIGNATURE)
                 .writeByte(VERSION_AND_COMMAND)
@@ -35,7 +35,7 @@ final class ProxyHeader {
                 .writeBytes(source)
                 .writeBytes(destination)
                 .writeShort(client.getPort())
-                .writeShort(asked.getPort());
+                .writeShort(target.getPort());
     }
 
     /** Converts the IPv4-mapped addresses of a dual-stack socket to plain IPv4. */

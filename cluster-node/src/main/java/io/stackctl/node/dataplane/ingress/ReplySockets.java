@@ -43,28 +43,28 @@ final class ReplySockets {
      * Returns the socket for replying to a datagram that arrived on {@code socket} for this address. It is inactive if
      * it could not be bound.
      */
-    Channel of(Channel socket, InetAddress asked) {
+    Channel of(Channel socket, InetAddress destination) {
         boolean isOnAll =
                 ((InetSocketAddress) socket.localAddress()).getAddress().isAnyLocalAddress();
-        if (!isOnAll || asked.isAnyLocalAddress() || byAddress.size() >= IngressLimits.REPLY_ADDRESSES) {
-            return byAddress.getOrDefault(asked, socket);
+        if (!isOnAll || destination.isAnyLocalAddress() || byAddress.size() >= IngressLimits.REPLY_ADDRESSES) {
+            return byAddress.getOrDefault(destination, socket);
         }
-        return byAddress.computeIfAbsent(asked, _ -> isOurs(asked) ? open(socket, asked) : socket);
+        return byAddress.computeIfAbsent(destination, _ -> isOurs(destination) ? open(socket, destination) : socket);
     }
 
-    private Channel open(Channel onAll, InetAddress asked) {
+    private Channel open(Channel onAll, InetAddress destination) {
         // Both sockets need SO_REUSEADDR, but only during the bind. Otherwise any program could bind the port too, and
         // a conflict with another program would go undetected.
         binding++;
         onAll.config().setOption(ChannelOption.SO_REUSEADDR, true);
         ChannelFuture bound = new Bootstrap()
                 .group(loop)
-                .channelFactory(() -> loops.newDatagram(Optional.of(asked)))
+                .channelFactory(() -> loops.newDatagram(Optional.of(destination)))
                 .option(ChannelOption.ALLOCATOR, loops.allocator())
                 .option(ChannelOption.RECVBUF_ALLOCATOR, UdpFlows.WHOLE_DATAGRAMS)
                 .option(ChannelOption.SO_REUSEADDR, true)
                 .handler(handlers.get())
-                .bind(asked, port.port());
+                .bind(destination, port.port());
         bound.addListener(_ -> loop.execute(() -> {
             stopSharing(bound.channel());
             if (--binding == 0) {

@@ -101,7 +101,9 @@ final class TcpAcceptor extends ChannelInitializer<SocketChannel> implements Acc
     /** Returns the header to send to a backend before any client data. A forwarding node has already sent it. */
     Optional<ByteBuf> header(SocketChannel client) {
         return proxyProtocol
-                        && !shared.transit().get().isAsked(client.localAddress().getAddress())
+                        && !shared.transit()
+                                .get()
+                                .isOwnAddress(client.localAddress().getAddress())
                 ? Optional.of(ProxyHeader.of(client.remoteAddress(), client.localAddress()))
                 : Optional.empty();
     }
@@ -115,7 +117,7 @@ final class TcpAcceptor extends ChannelInitializer<SocketChannel> implements Acc
     boolean hold(TcpConnection connection) {
         if (held.size() >= shared.settings().heldOfPort()
                 || shared.held().inUse() >= shared.settings().held()) {
-            makeRoom();
+            evictHalfClosed();
         }
         if (closed || held.size() >= shared.settings().heldOfPort()) {
             return false;
@@ -136,11 +138,14 @@ final class TcpAcceptor extends ChannelInitializer<SocketChannel> implements Acc
      * Evicts a half-closed connection. Such a client has usually gone, like a port check that connects every second.
      * Some still await a response, so they are kept while there is room.
      */
-    private void makeRoom() {
-        held.keySet().stream().filter(TcpConnection::hasSaidAll).findAny().ifPresent(silent -> {
-            release(silent);
-            silent.drop();
-        });
+    private void evictHalfClosed() {
+        held.keySet().stream()
+                .filter(TcpConnection::clientClosedOutput)
+                .findAny()
+                .ifPresent(silent -> {
+                    release(silent);
+                    silent.drop();
+                });
     }
 
     void release(TcpConnection connection) {

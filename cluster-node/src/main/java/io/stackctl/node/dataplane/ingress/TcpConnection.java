@@ -36,7 +36,7 @@ final class TcpConnection {
     }
 
     /** Whether the client has closed its output. May be called from any thread. */
-    boolean hasSaidAll() {
+    boolean clientClosedOutput() {
         return client.inputEnded();
     }
 

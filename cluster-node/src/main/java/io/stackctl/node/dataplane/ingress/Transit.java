@@ -19,7 +19,7 @@ public record Transit(Optional<InetAddress> own, Set<InetAddress> nodes, boolean
         nodes = Set.copyOf(nodes);
     }
 
-    boolean isAsked(InetAddress address) {
+    boolean isOwnAddress(InetAddress address) {
         return own.filter(address::equals).isPresent();
     }
 

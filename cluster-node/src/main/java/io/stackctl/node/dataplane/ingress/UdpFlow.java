@@ -24,7 +24,7 @@ final class UdpFlow {
     private final ChannelFuture connected;
     private final OpenConnections.Entry entry;
     private Runnable onEnd = () -> {};
-    private long lastHeard = System.nanoTime();
+    private long lastActivity = System.nanoTime();
 
     /** Connects the socket, which sends no packet. The receiver of a reply must release its buffer. */
     UdpFlow(ProxyContext shared, Backend backend, EventLoop loop, Consumer<ByteBuf> reply) {
@@ -52,12 +52,12 @@ final class UdpFlow {
     }
 
     boolean isSilentFor(long nanos) {
-        return System.nanoTime() - lastHeard >= nanos;
+        return System.nanoTime() - lastActivity >= nanos;
     }
 
     /** Forwards a client's datagram, or drops it if the socket is full, as any other hop would. */
     void send(ByteBuf content) {
-        lastHeard = System.nanoTime();
+        lastActivity = System.nanoTime();
         if (connected.isSuccess()) {
             write(content.retain());
             return;
@@ -92,7 +92,7 @@ final class UdpFlow {
     private final class Replies extends SimpleChannelInboundHandler<DatagramPacket> {
         @Override
         protected void channelRead0(ChannelHandlerContext context, DatagramPacket packet) {
-            lastHeard = System.nanoTime();
+            lastActivity = System.nanoTime();
             reply.accept(packet.content().retain());
         }
 

@@ -33,10 +33,10 @@ final class UdpFlows implements Acceptor {
     private final ScheduledFuture<?> sweep;
 
     /** Ordered with the longest idle flow first. */
-    private final LinkedHashMap<Conversation, UdpFlow> flows = new LinkedHashMap<>(16, 0.75f, true);
+    private final LinkedHashMap<FlowKey, UdpFlow> flows = new LinkedHashMap<>(16, 0.75f, true);
 
     /** A client and the local address that it sends to, from which replies must come. */
-    private record Conversation(InetSocketAddress client, InetAddress asked) {}
+    private record FlowKey(InetSocketAddress client, InetAddress destination) {}
 
     UdpFlows(ProxyContext shared, BackendLists tables, PublishedPort port, EventLoop loop) {
         this.shared = shared;
@@ -53,13 +53,13 @@ final class UdpFlows implements Acceptor {
     }
 
     private void received(Channel socket, DatagramPacket packet) {
-        var conversation = new Conversation(packet.sender(), packet.recipient().getAddress());
-        var found = tables.of(conversation.asked(), packet.sender().getAddress());
+        var key = new FlowKey(packet.sender(), packet.recipient().getAddress());
+        var found = tables.of(key.destination(), packet.sender().getAddress());
         if (found.isEmpty()) {
             return;
         }
         var backends = found.get();
-        @Nullable UdpFlow known = flows.get(conversation);
+        @Nullable UdpFlow known = flows.get(key);
         if (known != null && backends.contains(known.backend())) {
             known.send(packet.content());
             return;
@@ -68,21 +68,20 @@ final class UdpFlows implements Acceptor {
             known.close();
         }
         // Without a backend the datagram is dropped, as if the host were still starting, and the client retries.
-        backends.next(Set.of())
-                .ifPresent(backend -> open(socket, conversation, backend).send(packet.content()));
+        backends.next(Set.of()).ifPresent(backend -> open(socket, key, backend).send(packet.content()));
     }
 
-    private UdpFlow open(Channel socket, Conversation conversation, Backend backend) {
+    private UdpFlow open(Channel socket, FlowKey key, Backend backend) {
         if (flows.size() >= shared.settings().flowsOfPort()) {
             flows.firstEntry().getValue().close();
         }
-        Channel special = replySockets.of(socket, conversation.asked());
+        Channel special = replySockets.of(socket, key.destination());
         var flow = new UdpFlow(shared, backend, loop, reply -> {
             Channel from = special.isActive() ? special : socket;
-            var _ = from.writeAndFlush(new DatagramPacket(reply, conversation.client()));
+            var _ = from.writeAndFlush(new DatagramPacket(reply, key.client()));
         });
-        flows.put(conversation, flow);
-        flow.onEnd(() -> flows.remove(conversation, flow));
+        flows.put(key, flow);
+        flow.onEnd(() -> flows.remove(key, flow));
         return flow;
     }
 

@@ -43,7 +43,7 @@ final class AcceptRules {
     private static final String LISTED = String.join(" ", RULE);
 
     /** Neighbor solicitations and advertisements within a bridge. Connection tracking does not mark them. */
-    private static final List<List<String>> NEIGHBOURS = Stream.of("135", "136")
+    private static final List<List<String>> NEIGHBORS = Stream.of("135", "136")
             .map(type -> List.of(
                     "-p", "icmpv6", "--icmpv6-type", type, "-m", "physdev", "--physdev-is-bridged", "-j", "ACCEPT"))
             .toList();
@@ -175,7 +175,7 @@ final class AcceptRules {
     boolean holdForwarded() {
         boolean all = true;
         for (var variant : variants) {
-            for (var rule : NEIGHBOURS) {
+            for (var rule : NEIGHBORS) {
                 var _ = hold(variant, FORWARDED, rule) || hold(variant, FORWARD, rule);
             }
             all &= hold(variant, FORWARDED) || hold(variant, FORWARD);
@@ -223,7 +223,7 @@ final class AcceptRules {
         for (var variant : variants) {
             for (var chain : List.of(FORWARDED, FORWARD)) {
                 var _ = runs(variant, "-D", chain, RULE);
-                NEIGHBOURS.forEach(rule -> runs(variant, "-D", chain, rule));
+                NEIGHBORS.forEach(rule -> runs(variant, "-D", chain, rule));
             }
         }
     }

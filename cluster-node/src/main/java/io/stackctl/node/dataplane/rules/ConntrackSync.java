@@ -20,13 +20,13 @@ final class ConntrackSync {
             new ClosingConnections(meanwhile::forgetClosed, ClosingConnections.PAUSE);
 
     /** When this returns, no datagram is routed to a task that was removed from the rules. */
-    void follow(NodeRules before, NodeRules after) {
+    void apply(NodeRules before, NodeRules after) {
         atOnce.forget(StaleConnections.between(before, after));
         ending.add(StaleConnections.leftWithProxy(before, after, new PublishedHostAddresses(after.bridges())));
         leave(DrainingTasks.between(before, after));
     }
 
-    void follow(Ipv6Rules before, Ipv6Rules after) {
+    void apply(Ipv6Rules before, Ipv6Rules after) {
         atOnce.forget(StaleConnections.between(before, after));
         leave(DrainingTasks.between(before, after));
     }
@@ -38,12 +38,12 @@ final class ConntrackSync {
 
     /** Called for the first rules, when there was no table before. */
     void begin(NodeRules rules) {
-        ending.add(StaleConnections.askedBefore(rules));
+        ending.add(StaleConnections.unredirectedDnsFlows(rules));
     }
 
     /** Deletes the entries in the background. */
     void end(List<InetAddress> gone) {
-        ending.add(gone.stream().map(ConnectionSelector::answeredBy).toList());
+        ending.add(gone.stream().map(ConnectionSelector::servedBy).toList());
     }
 
     void awaitEnd(Predicate<InetAddress> addresses) {

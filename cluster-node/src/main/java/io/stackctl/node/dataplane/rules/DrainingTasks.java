@@ -19,7 +19,7 @@ final class DrainingTasks {
     private DrainingTasks() {}
 
     static List<InetAddress> between(NodeRules before, NodeRules after) {
-        var left = new TreeSet<>(targets(before, PortRules::asked).toList());
+        var left = new TreeSet<>(targets(before, PortRules::destinations).toList());
         for (var bridge : before.bridges()) {
             var now = after.bridges().stream()
                     .filter(other -> other.name().equals(bridge.name()))
@@ -38,7 +38,7 @@ final class DrainingTasks {
         var passed = targets(before, PortRules::passed).collect(Collectors.toSet());
         targets(after, PortRules::passed).forEach(passed::remove);
         left.addAll(passed);
-        targets(after, PortRules::asked).forEach(left::remove);
+        targets(after, PortRules::destinations).forEach(left::remove);
         left.retainAll(after.tasks());
         // Scan all services only if a local task was removed from some rule.
         if (!left.isEmpty()) {
@@ -54,13 +54,14 @@ final class DrainingTasks {
     }
 
     static List<InetAddress> between(Ipv6Rules before, Ipv6Rules after) {
-        var left = new TreeSet<>(
-                led(before).filter(task -> after.tasks().contains(task)).toList());
-        led(after).forEach(left::remove);
+        var left = new TreeSet<>(routedAddresses(before)
+                .filter(task -> after.tasks().contains(task))
+                .toList());
+        routedAddresses(after).forEach(left::remove);
         return left.stream().map(Inet::of).toList();
     }
 
-    private static Stream<Ipv6Address> led(Ipv6Rules rules) {
+    private static Stream<Ipv6Address> routedAddresses(Ipv6Rules rules) {
         return Stream.concat(
                 rules.bridges().stream()
                         .flatMap(bridge -> bridge.services().values().stream())

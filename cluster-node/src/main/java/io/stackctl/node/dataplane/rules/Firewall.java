@@ -111,7 +111,7 @@ public final class Firewall {
     }
 
     private static Forwarding accept(Parts own, Optional<Forwarding> known) {
-        var now = new ForwardingDetector(() -> forwarding(own), ForwardingDetector.PAUSE).look(known);
+        var now = new ForwardingDetector(() -> forwarding(own), ForwardingDetector.PAUSE).detect(known);
         if (now == Forwarding.NONE && !known.equals(Optional.of(now))) {
             LOG.info(
                     "the engine's firewall blocks kernel routing to its containers; the daemon now proxies published ports");
@@ -131,7 +131,7 @@ public final class Firewall {
     }
 
     /** Applies the rules. When this returns, new connections use them. */
-    public synchronized void follow(NodeRules rules) throws IOException {
+    public synchronized void apply(NodeRules rules) throws IOException {
         if (!isThere()) {
             return;
         }
@@ -141,14 +141,14 @@ public final class Firewall {
             own.names().removeAbandoned(name);
             first = false;
         }
-        boolean made = before.isEmpty() && !own.table().isThere();
+        boolean created = before.isEmpty() && !own.table().isThere();
         own.table().hold(rules);
-        before.ifPresent(known -> connections.follow(known, rules));
-        if (made) {
+        before.ifPresent(known -> connections.apply(known, rules));
+        if (created) {
             connections.begin(rules);
         }
         before = Optional.of(rules);
-        own.bridges().follow(rules.bridges());
+        own.bridges().apply(rules.bridges());
         stale = false;
     }
 
@@ -157,10 +157,10 @@ public final class Firewall {
         return stale || parts.filter(own -> own.ipv6().isStale()).isPresent();
     }
 
-    /** {@link #follow(NodeRules)} for networks that have IPv6 addresses. */
-    public synchronized void follow(Ipv6Rules rules) throws IOException {
+    /** {@link #apply(NodeRules)} for networks that have IPv6 addresses. */
+    public synchronized void apply(Ipv6Rules rules) throws IOException {
         if (isThere()) {
-            parts.orElseThrow().ipv6().follow(rules, connections);
+            parts.orElseThrow().ipv6().apply(rules, connections);
         }
     }
 
@@ -169,15 +169,15 @@ public final class Firewall {
      * not know the connection and resets it. Runs in the background because it can be slow; see {@link #awaitEnd}.
      */
     public void end(Collection<Ipv4Address> gone) {
-        endAnsweredBy(gone.stream().map(Inet::of));
+        endConnectionsServedBy(gone.stream().map(Inet::of));
     }
 
     /** {@link #end} for IPv6 addresses. */
     public void endIpv6(Collection<Ipv6Address> gone) {
-        endAnsweredBy(gone.stream().map(Inet::of));
+        endConnectionsServedBy(gone.stream().map(Inet::of));
     }
 
-    private synchronized void endAnsweredBy(Stream<InetAddress> gone) {
+    private synchronized void endConnectionsServedBy(Stream<InetAddress> gone) {
         if (parts.isPresent()) {
             connections.end(gone.toList());
         }
@@ -199,7 +199,7 @@ public final class Firewall {
     }
 
     /**
-     * Restores rules that other programs have removed; virtual IPs are restored by the next {@link #follow(NodeRules)}.
+     * Restores rules that other programs have removed; virtual IPs are restored by the next {@link #apply(NodeRules)}.
      * This spawns several processes and can take seconds while the engine changes its own rules, so it does not block
      * updates.
      */

@@ -13,14 +13,14 @@ record ForwardingDetector(Supplier<Forwarding> rules, Duration pause) {
     /** The engine spawns a process for each rule that it restores, which can be slow on a busy host. */
     static final Duration PAUSE = Duration.ofMillis(250);
 
-    private static final int LOOKS = 8;
+    private static final int CHECKS = 8;
 
     /** Fewer checks at daemon startup, because the engine may have no firewall at all. */
-    private static final int FIRST_LOOKS = 3;
+    private static final int STARTUP_CHECKS = 3;
 
     /** {@code before} is the previous result. */
-    Forwarding look(Optional<Forwarding> before) {
-        int most = before.isPresent() ? LOOKS : FIRST_LOOKS;
+    Forwarding detect(Optional<Forwarding> before) {
+        int most = before.isPresent() ? CHECKS : STARTUP_CHECKS;
         var now = rules.get();
         try {
             for (int again = 1; again < most && now == Forwarding.NONE && !before.equals(Optional.of(now)); again++) {

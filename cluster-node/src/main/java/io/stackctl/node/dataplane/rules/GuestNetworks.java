@@ -44,7 +44,7 @@ public final class GuestNetworks {
     }
 
     /** Discards the cached result, because a bridge may have received its address after its name was seen. */
-    public void lookAgain() {
+    public void invalidate() {
         bridges = Collections.emptySortedSet();
     }
 

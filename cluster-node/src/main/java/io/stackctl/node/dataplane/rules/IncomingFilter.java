@@ -114,9 +114,9 @@ public final class IncomingFilter {
         var chains = new LinkedHashMap<String, StringBuilder>();
         var current = new StringBuilder();
         for (var line : table.split("\\R", -1)) {
-            var begun = CHAIN.matcher(line);
-            if (begun.matches()) {
-                current = chains.computeIfAbsent(begun.group(1), _ -> new StringBuilder());
+            var start = CHAIN.matcher(line);
+            if (start.matches()) {
+                current = chains.computeIfAbsent(start.group(1), _ -> new StringBuilder());
             } else {
                 current.append(line).append('\n');
             }

@@ -37,19 +37,19 @@ final class Ipv6Bridges {
     /** Restores removed addresses. When the engine starts, it removes addresses that it does not know. */
     void restore(List<Ipv6Bridge> bridges) throws IOException {
         known.clear();
-        follow(bridges);
+        apply(bridges);
     }
 
     /** Skips bridges that the engine has not created yet. The code that creates a bridge calls this again. */
-    void follow(List<Ipv6Bridge> bridges) throws IOException {
+    void apply(List<Ipv6Bridge> bridges) throws IOException {
         var lines = new ArrayList<String>();
         var next = new HashMap<String, Known>();
         var there = known.isEmpty() && !bridges.isEmpty() ? read() : Map.<String, SortedSet<Ipv6Address>>of();
         for (var bridge : bridges) {
-            var folder = INTERFACES.resolve(bridge.name());
-            if (Files.isDirectory(folder.resolve("bridge"))) {
-                BridgeFilter.switchOn(ip, folder, "nf_call_ip6tables");
-                next.put(bridge.name(), follow(bridge, folder, there, lines));
+            var directory = INTERFACES.resolve(bridge.name());
+            if (Files.isDirectory(directory.resolve("bridge"))) {
+                BridgeFilter.switchOn(ip, directory, "nf_call_ip6tables");
+                next.put(bridge.name(), apply(bridge, directory, there, lines));
             }
         }
         known.clear();
@@ -57,9 +57,10 @@ final class Ipv6Bridges {
         known.putAll(next);
     }
 
-    private Known follow(Ipv6Bridge bridge, Path folder, Map<String, SortedSet<Ipv6Address>> found, List<String> lines)
+    private Known apply(
+            Ipv6Bridge bridge, Path directory, Map<String, SortedSet<Ipv6Address>> found, List<String> lines)
             throws IOException {
-        var number = Files.readString(folder.resolve("ifindex"));
+        var number = Files.readString(directory.resolve("ifindex"));
         var same = Optional.ofNullable(known.get(bridge.name()))
                 .filter(before -> before.number().equals(number));
         var there = same.map(Known::services)

@@ -19,14 +19,14 @@ final class Ipv6Firewall {
     }
 
     /** Applies the rules. When this returns, new connections use them. */
-    synchronized void follow(Ipv6Rules rules, ConntrackSync connections) throws IOException {
+    synchronized void apply(Ipv6Rules rules, ConntrackSync connections) throws IOException {
         if (before.bridges().isEmpty() && !rules.bridges().isEmpty()) {
             passes = accept.holdForwarded();
         }
         table.hold(passes ? rules : rules.withoutPorts());
-        connections.follow(before, rules);
+        connections.apply(before, rules);
         before = rules;
-        bridges.follow(rules.bridges());
+        bridges.apply(rules.bridges());
     }
 
     synchronized boolean isStale() {

@@ -14,8 +14,8 @@ final class Ipv6Table {
     private final HostProgram nft;
     private final String table;
     private final IntUnaryOperator start;
-    private final TableCheck look;
-    private boolean patient = true;
+    private final TableCheck tableCheck;
+    private boolean longTimeouts = true;
     private boolean mayBeThere = true;
     private boolean stale;
     private Ipv6Rules wanted = Ipv6Rules.NONE;
@@ -29,7 +29,7 @@ final class Ipv6Table {
         this.nft = nft;
         this.table = table;
         this.start = start;
-        this.look = new TableCheck(nft, Ipv6Text.FAMILY, table);
+        this.tableCheck = new TableCheck(nft, Ipv6Text.FAMILY, table);
     }
 
     /** Applies the rules. When this returns, new connections use them. */
@@ -42,7 +42,7 @@ final class Ipv6Table {
             remove();
             return;
         }
-        var next = Ipv6Text.of(table, rules, patient);
+        var next = Ipv6Text.of(table, rules, longTimeouts);
         var changes = held.map(before -> next.since(before, start));
         mayBeThere = true;
         if (changes.isEmpty() || !(changes.get().isEmpty() || takes(changes.get()))) {
@@ -76,14 +76,14 @@ final class Ipv6Table {
 
     private Ruleset replace(Ruleset next) throws IOException {
         try {
-            WholeTable.tell(nft, next, start);
+            WholeTable.load(nft, next, start);
             return next;
         } catch (IOException failure) {
             var plain = Ipv6Text.of(table, wanted, false);
-            if (!patient || !takes(plain.whole(start))) {
+            if (!longTimeouts || !takes(plain.whole(start))) {
                 throw failure;
             }
-            patient = false;
+            longTimeouts = false;
             return plain;
         }
     }
@@ -93,7 +93,7 @@ final class Ipv6Table {
      * updates.
      */
     void check() throws IOException {
-        if (isHeld() && !look.isWhole()) {
+        if (isHeld() && !tableCheck.isWhole()) {
             restore();
         }
     }

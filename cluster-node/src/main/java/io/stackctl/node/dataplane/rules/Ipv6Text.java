@@ -73,7 +73,7 @@ final class Ipv6Text {
              }
             """.formatted(WITHIN, OURS, MASKED, MASKED);
 
-    private static final String PATIENT = """
+    private static final String LONG_TIMEOUTS = """
              ct timeout patient { protocol tcp; l3proto ip6; policy = { established: 432000, close_wait: 43200, fin_wait: 43200 }; }
             """;
 
@@ -81,22 +81,22 @@ final class Ipv6Text {
     private final TreeMap<String, Table<String, String>> elements = new TreeMap<>();
     private Table<String, RoundRobinRule> spreads = Table.empty();
 
-    private Ipv6Text(boolean patient) {
-        this.first = patient ? "ct timeout set \"patient\"" : "";
+    private Ipv6Text(boolean longTimeouts) {
+        this.first = longTimeouts ? "ct timeout set \"patient\"" : "";
     }
 
     /**
      * Renders the whole table.
      *
      * @param table the table's name
-     * @param patient whether the kernel supports per-connection timeouts
+     * @param longTimeouts whether the kernel supports per-connection timeouts
      */
-    static Ruleset of(String table, Ipv6Rules rules, boolean patient) {
-        var text = new Ipv6Text(patient);
+    static Ruleset of(String table, Ipv6Rules rules, boolean longTimeouts) {
+        var text = new Ipv6Text(longTimeouts);
         text.networks(rules);
         rules.bridges().forEach(text::services);
         rules.ports().forEach(text::port);
-        return new Ruleset(FAMILY, table, (patient ? PATIENT : "") + FRAME, text.spreads, text.elements);
+        return new Ruleset(FAMILY, table, (longTimeouts ? LONG_TIMEOUTS : "") + FRAME, text.spreads, text.elements);
     }
 
     private void networks(Ipv6Rules rules) {

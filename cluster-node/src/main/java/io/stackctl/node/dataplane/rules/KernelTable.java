@@ -27,8 +27,8 @@ final class KernelTable {
     private final String table;
     private final String transit;
     private final IntUnaryOperator start;
-    private final TableCheck look;
-    private boolean patient = true;
+    private final TableCheck tableCheck;
+    private boolean longTimeouts = true;
     private Optional<NodeRules> wanted = Optional.empty();
     private Optional<TableContent> held = Optional.empty();
 
@@ -42,7 +42,7 @@ final class KernelTable {
         this.table = table;
         this.transit = transit;
         this.start = start;
-        this.look = new TableCheck(nft, "ip", table);
+        this.tableCheck = new TableCheck(nft, "ip", table);
     }
 
     /** Fails if the kernel or nft lacks a feature that the table needs. Changes nothing. */
@@ -64,14 +64,14 @@ final class KernelTable {
 
     /** Whether the table exists in the kernel, possibly from an earlier run of the daemon. */
     boolean isThere() throws IOException {
-        return look.isThere();
+        return tableCheck.isThere();
     }
 
     /** Applies the rules. When this returns, new connections use them. */
     synchronized void hold(NodeRules rules) throws IOException {
         wanted = Optional.of(rules);
         var next = held.map(known -> known.next(transit, rules))
-                .orElseGet(() -> TableContent.of(table, transit, rules, patient));
+                .orElseGet(() -> TableContent.of(table, transit, rules, longTimeouts));
         if (held.isPresent()
                 && held.get().ruleset().frame().equals(next.ruleset().frame())) {
             var changes = next.ruleset().since(held.get().ruleset(), start);
@@ -97,16 +97,16 @@ final class KernelTable {
 
     private TableContent replace(NodeRules rules, TableContent next) throws IOException {
         try {
-            WholeTable.tell(nft, next.ruleset(), start);
+            WholeTable.load(nft, next.ruleset(), start);
             return next;
         } catch (IOException failure) {
             var plain = TableContent.of(table, transit, rules, false);
-            if (!patient || !takes(plain.ruleset().whole(start))) {
+            if (!longTimeouts || !takes(plain.ruleset().whole(start))) {
                 throw failure;
             }
             LOG.warn("the kernel does not support per-connection timeouts; half-closed connections expire after "
                     + "net.netfilter.nf_conntrack_tcp_timeout_close_wait seconds");
-            patient = false;
+            longTimeouts = false;
             return plain;
         }
     }
@@ -116,7 +116,7 @@ final class KernelTable {
      * the check does not block updates.
      */
     void check() throws IOException {
-        if (isHeld() && !look.isWhole()) {
+        if (isHeld() && !tableCheck.isWhole()) {
             restore();
         }
     }
@@ -137,7 +137,7 @@ final class KernelTable {
     synchronized Optional<Duration> closeWait() throws IOException {
         // Read by lines: the kernel returns a setting only to the first read, and readString starts by reading one
         // byte.
-        return patient
+        return longTimeouts
                 ? Optional.empty()
                 : Files.readAllLines(CLOSE_WAIT).stream()
                         .findFirst()

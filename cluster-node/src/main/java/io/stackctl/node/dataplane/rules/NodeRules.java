@@ -9,7 +9,7 @@ import java.util.SortedSet;
 /**
  * The desired contents of the node's table.
  *
- * @param ways empty if no other node forwards traffic to this node
+ * @param paths empty if no other node forwards traffic to this node
  * @param guests all engine networks on this node, whether or not stackctl manages them
  * @param bridges the cluster's networks on this node
  * @param resolver the resolver's port, to which port 53 of each gateway is redirected; 0 if the resolver listens on
@@ -18,7 +18,7 @@ import java.util.SortedSet;
  * @param marked whether the engine allows only packets with our mark
  */
 public record NodeRules(
-        Optional<OverlayPaths> ways,
+        Optional<OverlayPaths> paths,
         SortedSet<GuestNetwork> guests,
         List<BridgeRules> bridges,
         int resolver,
@@ -34,12 +34,12 @@ public record NodeRules(
 
     /** Creates rules for an engine whose firewall has our accept rule. */
     public NodeRules(
-            Optional<OverlayPaths> ways,
+            Optional<OverlayPaths> paths,
             SortedSet<GuestNetwork> guests,
             List<BridgeRules> bridges,
             int resolver,
             List<PortRules> ports,
             SortedSet<Ipv4Address> tasks) {
-        this(ways, guests, bridges, resolver, ports, tasks, false);
+        this(paths, guests, bridges, resolver, ports, tasks, false);
     }
 }

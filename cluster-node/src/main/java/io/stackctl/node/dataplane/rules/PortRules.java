@@ -10,10 +10,10 @@ import java.util.Optional;
  * @param protocol {@code tcp} or {@code udp}
  * @param host the only local address on which the port is open; empty means all addresses
  * @param held whether the daemon has bound the port; if another process has, its traffic is left alone
- * @param asked the targets for client connections to this node: local tasks, and other nodes once per task. If empty,
+ * @param destinations the targets for client connections to this node: local tasks, and other nodes once per task. If empty,
  *     connections reach the daemon's socket
  * @param transit the port on this node's transit address to which other nodes forward connections
- * @param passed the targets for connections that other nodes forward: local tasks, or other nodes as in {@code asked}
+ * @param passed the targets for connections that other nodes forward: local tasks, or other nodes as in {@code destinations}
  * @param waiting virtual IPs, each with a port, whose connections the daemon's socket holds while they have no task
  */
 public record PortRules(
@@ -21,12 +21,12 @@ public record PortRules(
         Optional<Ipv4Address> host,
         int number,
         boolean held,
-        List<Target> asked,
+        List<Target> destinations,
         int transit,
         List<Target> passed,
         List<Target> waiting) {
     public PortRules {
-        asked = held ? List.copyOf(asked) : List.of();
+        destinations = held ? List.copyOf(destinations) : List.of();
         passed = List.copyOf(passed);
         waiting = held ? List.copyOf(waiting) : List.of();
     }
@@ -37,9 +37,9 @@ public record PortRules(
             Optional<Ipv4Address> host,
             int number,
             boolean held,
-            List<Target> asked,
+            List<Target> destinations,
             int transit,
             List<Target> passed) {
-        this(protocol, host, number, held, asked, transit, passed, List.of());
+        this(protocol, host, number, held, destinations, transit, passed, List.of());
     }
 }

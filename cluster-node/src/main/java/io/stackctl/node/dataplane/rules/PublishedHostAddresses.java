@@ -19,11 +19,11 @@ final class PublishedHostAddresses implements Supplier<List<Ipv4Address>> {
 
     @Override
     public List<Ipv4Address> get() {
-        found = found.or(() -> Optional.of(look()));
+        found = found.or(() -> Optional.of(scan()));
         return found.orElseThrow();
     }
 
-    private List<Ipv4Address> look() {
+    private List<Ipv4Address> scan() {
         try {
             return NetworkInterface.networkInterfaces()
                     .filter(face ->

@@ -73,7 +73,7 @@ record Ruleset(
 
     private String content(IntUnaryOperator start) {
         var text = new StringBuilder();
-        spreads.forEach((name, spread) -> text.append(made(name, spread, start)));
+        spreads.forEach((name, spread) -> text.append(addChain(name, spread, start)));
         elements.forEach((set, all) -> {
             var some = new TreeMap<String, String>();
             all.forEach(some::put);
@@ -107,7 +107,7 @@ record Ruleset(
                 (name, spread) -> text.append(
                         before.spreads.contains(name)
                                 ? "flush chain %s %s\n".formatted(name(), name) + rule(name, spread, start)
-                                : made(name, spread, start)),
+                                : addChain(name, spread, start)),
                 left::add);
         var added = new StringBuilder();
         var sets = new TreeSet<>(before.elements.keySet());
@@ -135,7 +135,7 @@ record Ruleset(
         return elements.getOrDefault(set, Table.empty());
     }
 
-    private String made(String name, RoundRobinRule spread, IntUnaryOperator start) {
+    private String addChain(String name, RoundRobinRule spread, IntUnaryOperator start) {
         return "add chain %s %s\n".formatted(name(), name) + rule(name, spread, start);
     }
 

@@ -40,14 +40,14 @@ final class ServiceBridges {
     }
 
     /** Skips bridges that the engine has not created yet. The code that creates a bridge calls this again. */
-    synchronized void follow(List<BridgeRules> bridges) throws IOException {
+    synchronized void apply(List<BridgeRules> bridges) throws IOException {
         var lines = new ArrayList<String>();
         var next = new HashMap<String, Known>();
         for (var bridge : bridges) {
-            var folder = INTERFACES.resolve(bridge.name());
-            if (Files.isDirectory(folder.resolve("bridge"))) {
-                BridgeFilter.switchOn(ip, folder, "nf_call_iptables");
-                next.put(bridge.name(), follow(bridge, folder, lines));
+            var directory = INTERFACES.resolve(bridge.name());
+            if (Files.isDirectory(directory.resolve("bridge"))) {
+                BridgeFilter.switchOn(ip, directory, "nf_call_iptables");
+                next.put(bridge.name(), apply(bridge, directory, lines));
             }
         }
         known.clear();
@@ -55,7 +55,7 @@ final class ServiceBridges {
         known.putAll(next);
     }
 
-    /** Finds bridges that have lost addresses, so that the next {@link #follow} restores them. */
+    /** Finds bridges that have lost addresses, so that the next {@link #apply} restores them. */
     void check() throws IOException {
         if (hasAddresses()) {
             // Runs without the lock so that updates are not blocked. A concurrent update only causes its bridge to be
@@ -80,8 +80,8 @@ final class ServiceBridges {
                         .allMatch(address -> there.contains(bridge.getKey() + " " + address)));
     }
 
-    private Known follow(BridgeRules bridge, Path folder, List<String> lines) throws IOException {
-        var number = Files.readString(folder.resolve("ifindex"));
+    private Known apply(BridgeRules bridge, Path directory, List<String> lines) throws IOException {
+        var number = Files.readString(directory.resolve("ifindex"));
         var same = Optional.ofNullable(known.get(bridge.name()))
                 .filter(before -> before.number().equals(number));
         var there = same.isPresent() ? same.get().services() : read(bridge.name());
@@ -93,7 +93,7 @@ final class ServiceBridges {
                     }
                 },
                 address -> lines.add("address del " + address + "/32 dev " + bridge.name()));
-        var ports = letTasksReachThemselves(folder, same.map(Known::ports).orElse(Collections.emptySortedSet()));
+        var ports = letTasksReachThemselves(directory, same.map(Known::ports).orElse(Collections.emptySortedSet()));
         return new Known(number, bridge.services(), ports);
     }
 

@@ -37,7 +37,8 @@ final class StaleConnections {
                     .ifPresent(known -> stale.addServices(known.services(), bridge.services()));
         }
         stale.addPorts(
-                ports(before, PortRules::number, PortRules::asked), ports(after, PortRules::number, PortRules::asked));
+                ports(before, PortRules::number, PortRules::destinations),
+                ports(after, PortRules::number, PortRules::destinations));
         stale.addPorts(
                 ports(before, PortRules::transit, PortRules::passed),
                 ports(after, PortRules::transit, PortRules::passed));
@@ -51,12 +52,14 @@ final class StaleConnections {
      * @param own the host's addresses; requested only if a port has moved from the proxy to the table
      */
     static List<ConnectionSelector> leftWithProxy(NodeRules before, NodeRules after, Supplier<List<Ipv4Address>> own) {
-        var ledBefore = ports(before, PortRules::number, PortRules::asked);
+        var routedBefore = ports(before, PortRules::number, PortRules::destinations);
         return after.ports().stream()
-                .filter(port -> port.protocol().equals("udp") && !port.asked().isEmpty())
-                .filter(port -> ledBefore.getOrDefault(port.number(), List.of()).isEmpty())
-                .flatMap(port ->
-                        port.host().map(List::of).orElseGet(own).stream().map(address -> unled(address, port.number())))
+                .filter(port ->
+                        port.protocol().equals("udp") && !port.destinations().isEmpty())
+                .filter(port ->
+                        routedBefore.getOrDefault(port.number(), List.of()).isEmpty())
+                .flatMap(port -> port.host().map(List::of).orElseGet(own).stream()
+                        .map(address -> untranslated(address, port.number())))
                 .toList();
     }
 
@@ -64,21 +67,21 @@ final class StaleConnections {
      * Returns DNS flows that began before the table redirected them to the resolver. A client retries from the same
      * port and would be refused again.
      */
-    static List<ConnectionSelector> askedBefore(NodeRules rules) {
+    static List<ConnectionSelector> unredirectedDnsFlows(NodeRules rules) {
         return rules.resolver() == 0
                 ? List.of()
                 : rules.bridges().stream()
-                        .map(bridge -> unled(bridge.gateway(), DNS_PORT))
+                        .map(bridge -> untranslated(bridge.gateway(), DNS_PORT))
                         .toList();
     }
 
     /** Returns the flows that were not translated and so end at the address itself. */
-    private static ConnectionSelector unled(Ipv4Address address, int port) {
+    private static ConnectionSelector untranslated(Ipv4Address address, int port) {
         return datagramsOf(address).sentTo(Inet.of(address)).sentToPort(port);
     }
 
-    private static ConnectionSelector datagramsOf(Ipv4Address answering) {
-        return ConnectionSelector.datagramsAnsweredBy(Inet.of(answering));
+    private static ConnectionSelector datagramsOf(Ipv4Address replyAddress) {
+        return ConnectionSelector.datagramsServedBy(Inet.of(replyAddress));
     }
 
     private void addServices(
@@ -122,8 +125,8 @@ final class StaleConnections {
         return stale;
     }
 
-    private static ConnectionSelector datagramsOf(Ipv6Address answering) {
-        return ConnectionSelector.datagramsAnsweredBy(Inet.of(answering));
+    private static ConnectionSelector datagramsOf(Ipv6Address replyAddress) {
+        return ConnectionSelector.datagramsServedBy(Inet.of(replyAddress));
     }
 
     private static Map<Integer, List<Ipv6Address>> ports(Ipv6Rules rules) {

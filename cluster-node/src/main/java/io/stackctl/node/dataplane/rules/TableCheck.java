@@ -17,7 +17,7 @@ final class TableCheck {
     private final HostProgram nft;
     private final String family;
     private final String table;
-    private long looked = System.nanoTime();
+    private long checkedAt = System.nanoTime();
     private Duration pause = Duration.ZERO;
 
     /** {@code table} must have the set {@link TableText#BRIDGES} and masquerade in the chain {@link TableText#LAST}. */
@@ -46,14 +46,14 @@ final class TableCheck {
             return false;
         }
         try {
-            long begun = System.nanoTime();
-            if (begun - looked < pause.toNanos()) {
+            long startedAt = System.nanoTime();
+            if (startedAt - checkedAt < pause.toNanos()) {
                 return true;
             }
             boolean filled =
                     nft.run("", "list", "chain", family, table, TableText.LAST).contains("masquerade");
-            looked = System.nanoTime();
-            pause = pauseAfter(Duration.ofNanos(looked - begun));
+            checkedAt = System.nanoTime();
+            pause = pauseAfter(Duration.ofNanos(checkedAt - startedAt));
             return filled;
         } catch (HostProgram.Refusal gone) {
             return false;
@@ -61,7 +61,7 @@ final class TableCheck {
     }
 
     /** Returns the pause after a rule check that took the given time. */
-    static Duration pauseAfter(Duration look) {
-        return Collections.min(List.of(look.multipliedBy(SHARE), LONGEST_PAUSE));
+    static Duration pauseAfter(Duration interval) {
+        return Collections.min(List.of(interval.multipliedBy(SHARE), LONGEST_PAUSE));
     }
 }

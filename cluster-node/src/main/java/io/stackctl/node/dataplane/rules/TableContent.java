@@ -15,9 +15,9 @@ import java.util.TreeMap;
  * with thousands of services as with a few.
  *
  * @param rules the rules in the table
- * @param patient whether the kernel supports per-connection timeouts
+ * @param longTimeouts whether the kernel supports per-connection timeouts
  */
-record TableContent(NodeRules rules, boolean patient, Ruleset ruleset) {
+record TableContent(NodeRules rules, boolean longTimeouts, Ruleset ruleset) {
     private static final NodeRules NOTHING = new NodeRules(
             Optional.empty(),
             Immutable.sorted(List.<GuestNetwork>of()),
@@ -30,14 +30,14 @@ record TableContent(NodeRules rules, boolean patient, Ruleset ruleset) {
      * @param table the table's name
      * @param transit the interface over which nodes forward connections
      */
-    static TableContent of(String table, String transit, NodeRules rules, boolean patient) {
+    static TableContent of(String table, String transit, NodeRules rules, boolean longTimeouts) {
         var empty = new Ruleset(table, "", Table.empty(), Immutable.emptyMap());
-        return new TableContent(NOTHING, patient, empty).next(transit, rules);
+        return new TableContent(NOTHING, longTimeouts, empty).next(transit, rules);
     }
 
     TableContent next(String transit, NodeRules after) {
         boolean framed = !ruleset.frame().isEmpty()
-                && rules.ways().equals(after.ways())
+                && rules.paths().equals(after.paths())
                 && rules.resolver() == after.resolver()
                 && rules.marked() == after.marked();
         var change = new Change(ruleset);
@@ -47,10 +47,10 @@ record TableContent(NodeRules rules, boolean patient, Ruleset ruleset) {
         change.few(after);
         return new TableContent(
                 after,
-                patient,
+                longTimeouts,
                 new Ruleset(
                         ruleset.table(),
-                        framed ? ruleset.frame() : TableText.frame(transit, after, patient),
+                        framed ? ruleset.frame() : TableText.frame(transit, after, longTimeouts),
                         change.spreads,
                         change.elements));
     }
@@ -63,7 +63,7 @@ record TableContent(NodeRules rules, boolean patient, Ruleset ruleset) {
 
     /** Accumulates changes to chains and sets. */
     private final class Change {
-        private final String first = patient ? TableText.BE_PATIENT : "";
+        private final String first = longTimeouts ? TableText.SET_LONG_TIMEOUTS : "";
         private final SortedMap<String, Table<String, String>> elements;
         private Table<String, RoundRobinRule> spreads;
 
@@ -164,8 +164,8 @@ record TableContent(NodeRules rules, boolean patient, Ruleset ruleset) {
             var named = new TreeMap<String, RoundRobinRule>();
             for (var port : ports) {
                 var protocol = " meta l4proto " + port.protocol();
-                if (!port.asked().isEmpty()) {
-                    named.put(asked(port), new RoundRobinRule(marked + protocol, port.asked()));
+                if (!port.destinations().isEmpty()) {
+                    named.put(destinationSetName(port), new RoundRobinRule(marked + protocol, port.destinations()));
                 }
                 if (!port.passed().isEmpty()) {
                     named.put(passed(port), new RoundRobinRule(first + protocol, port.passed()));
@@ -179,11 +179,11 @@ record TableContent(NodeRules rules, boolean patient, Ruleset ruleset) {
             if (port.held()) {
                 put("held", key, "");
             }
-            if (!port.asked().isEmpty()) {
+            if (!port.destinations().isEmpty()) {
                 put(
                         port.host().isPresent() ? "bound" : "ports",
                         port.host().map(host -> host + " . ").orElse("") + key,
-                        "goto " + asked(port));
+                        "goto " + destinationSetName(port));
             }
             if (!port.passed().isEmpty()) {
                 put("passed", port.protocol() + " . " + port.transit(), "goto " + passed(port));
@@ -205,8 +205,8 @@ record TableContent(NodeRules rules, boolean patient, Ruleset ruleset) {
         }
 
         void few(NodeRules after) {
-            if (!rules.ways().equals(after.ways())) {
-                var nodes = after.ways().map(OverlayPaths::nodes).orElse(Immutable.emptyMap());
+            if (!rules.paths().equals(after.paths())) {
+                var nodes = after.paths().map(OverlayPaths::nodes).orElse(Immutable.emptyMap());
                 replace("nodes", nodes.values());
                 replace("transits", nodes.keySet());
             }
@@ -235,7 +235,7 @@ record TableContent(NodeRules rules, boolean patient, Ruleset ruleset) {
         return "service-" + address;
     }
 
-    private static String asked(PortRules port) {
+    private static String destinationSetName(PortRules port) {
         return "asked-" + port.protocol() + "-" + port.number()
                 + port.host().map(host -> "-" + host).orElse("");
     }

@@ -47,40 +47,40 @@ final class TableText {
             """;
 
     /** Long timeouts, so that half-closed and long-idle connections are not dropped from connection tracking. */
-    private static final String PATIENT = """
+    private static final String LONG_TIMEOUTS = """
              ct timeout patient { protocol tcp; l3proto ip; policy = { established: 432000, close_wait: 43200, fin_wait: 43200 }; }
             """;
 
-    static final String BE_PATIENT = "ct timeout set \"patient\"";
+    static final String SET_LONG_TIMEOUTS = "ct timeout set \"patient\"";
 
     private final String transit;
     private final NodeRules rules;
-    private final boolean patient;
+    private final boolean longTimeouts;
 
     /**
      * @param transit the interface over which nodes forward connections
-     * @param patient whether the kernel supports per-connection timeouts
+     * @param longTimeouts whether the kernel supports per-connection timeouts
      */
-    private TableText(String transit, NodeRules rules, boolean patient) {
+    private TableText(String transit, NodeRules rules, boolean longTimeouts) {
         this.transit = transit;
         this.rules = rules;
-        this.patient = patient;
+        this.longTimeouts = longTimeouts;
     }
 
     /** Renders the hooks and sets. {@link TableContent} adds everything that depends on services and tasks. */
-    static String frame(String transit, NodeRules rules, boolean patient) {
-        return new TableText(transit, rules, patient).frame();
+    static String frame(String transit, NodeRules rules, boolean longTimeouts) {
+        return new TableText(transit, rules, longTimeouts).frame();
     }
 
     private String frame() {
-        var ways = rules.ways();
-        return (patient ? PATIENT : "")
+        var paths = rules.paths();
+        return (longTimeouts ? LONG_TIMEOUTS : "")
                 + SETS
-                + ways.map(this::between).orElse("")
-                + chain("asked", "nat hook prerouting priority -110", asked())
+                + paths.map(this::between).orElse("")
+                + chain("asked", "nat hook prerouting priority -110", dnsRedirectRules())
                 + chain("refused", "filter hook input priority -10", refused())
-                + chain("unheard", "filter hook output priority -150", unheard())
-                + (patient ? chain("proxied", "filter hook output priority -150", proxied()) : "")
+                + chain("unheard", "filter hook output priority -150", dropUnreachableRules())
+                + (longTimeouts ? chain("proxied", "filter hook output priority -150", proxied()) : "")
                 + chain(
                         "fitted",
                         "filter hook forward priority -150",
@@ -93,7 +93,7 @@ final class TableText {
                                 "filter hook forward priority -120",
                                 List.of(OURS + " meta mark set " + ConnectionMark.text(ConnectionMark.OURS)))
                         : "")
-                + chain(LAST, "nat hook postrouting priority 90", answered());
+                + chain(LAST, "nat hook postrouting priority 90", masqueradeRules());
     }
 
     private static String chain(String name, String type, List<String> lines) {
@@ -106,9 +106,9 @@ final class TableText {
      * Renders the chains that guard traffic between nodes and route responses back to the node that the client
      * contacted.
      */
-    private String between(OverlayPaths ways) {
-        var others = ways.nodes().keySet().stream()
-                .filter(node -> !node.equals(ways.own()))
+    private String between(OverlayPaths paths) {
+        var others = paths.nodes().keySet().stream()
+                .filter(node -> !node.equals(paths.own()))
                 .toList();
         var zone = others.isEmpty()
                 ? List.<String>of()
@@ -117,23 +117,23 @@ final class TableText {
         var taken = others.isEmpty()
                 ? "drop"
                 : "ip daddr %s ct mark set ether saddr map { %s } accept"
-                        .formatted(ways.own(), byNode(others, node -> ConnectionMark.text(ConnectionMark.of(node))));
+                        .formatted(paths.own(), byNode(others, node -> ConnectionMark.text(ConnectionMark.of(node))));
         var back = OURS + " ct mark and " + ConnectionMark.text(~ConnectionMark.MASK) + " != 0 meta mark set ct mark";
         // Packets of encrypted networks must use WireGuard, whatever happens to the host's interfaces.
-        var open = ways.encrypted().isEmpty()
+        var open = paths.encrypted().isEmpty()
                 ? ""
                 : "name != \"%s\" udp dport %d @th,96,24 { %s } counter drop"
                         .formatted(
                                 Tunnels.WIREGUARD,
-                                ways.port(),
-                                ways.encrypted().stream()
+                                paths.port(),
+                                paths.encrypted().stream()
                                         .map(ConnectionMark::text)
                                         .collect(Collectors.joining(", ")));
         // WireGuard authenticates senders itself, so let its packets through a firewall that blocks the port.
-        var wireguard = ways.encrypted().isEmpty()
+        var wireguard = paths.encrypted().isEmpty()
                 ? ""
                 : "udp dport %d fib daddr type local ip saddr @nodes ct mark set %s"
-                        .formatted(ways.wireguardPort(), ConnectionMark.text(ConnectionMark.OURS));
+                        .formatted(paths.wireguardPort(), ConnectionMark.text(ConnectionMark.OURS));
         return """
                  chain tunnel {
                   ip daddr != @nodes fib daddr type != local return
@@ -160,7 +160,7 @@ final class TableText {
                                 // Docker's swarm mode may run alongside; it uses lower VXLAN IDs on the same port.
                                 "udp dport %d @th,96,24 %s-%s jump tunnel"
                                         .formatted(
-                                                ways.port(),
+                                                paths.port(),
                                                 ConnectionMark.text(Vxlan.FIRST),
                                                 ConnectionMark.text(Vxlan.TRANSIT))))
                 // Runs after the host's rules, which may restore connection marks; on packets to the task, the mark
@@ -185,14 +185,14 @@ final class TableText {
                 .collect(Collectors.joining(", "));
     }
 
-    private List<String> asked() {
+    private List<String> dnsRedirectRules() {
         var resolver = rules.resolver() == 0
                 ? ""
                 : "ip daddr @gateways meta l4proto { tcp, udp } th dport 53 ct mark set %s dnat to :%d"
                         .formatted(ConnectionMark.text(ConnectionMark.OURS), rules.resolver());
         // For standalone containers, the engine resolves local names and forwards other queries on their behalf. Our
         // resolver handles both.
-        var asksEngine = rules.resolver() == 0
+        var queriesEngine = rules.resolver() == 0
                 ? ""
                 : "ip saddr @joined meta l4proto { tcp, udp } th dport 53 ct mark set %s redirect to :%d"
                         .formatted(ConnectionMark.text(ConnectionMark.OURS), rules.resolver());
@@ -201,11 +201,11 @@ final class TableText {
                 "iifname \"" + transit + "\" return",
                 "iifname . ip daddr vmap @services",
                 // No task is serving, so the published port's socket holds the connection.
-                patient ? "ip daddr @addresses " + BE_PATIENT : "",
+                longTimeouts ? "ip daddr @addresses " + SET_LONG_TIMEOUTS : "",
                 "ip daddr @addresses meta l4proto tcp ct mark set " + ConnectionMark.text(ConnectionMark.OURS)
                         + " redirect to :ip daddr . tcp dport map @waiting",
                 resolver,
-                asksEngine,
+                queriesEngine,
                 "ip daddr @addresses return",
                 "iifname @internal return",
                 "ip daddr . meta l4proto . th dport vmap @bound",
@@ -235,15 +235,15 @@ final class TableText {
      */
     private List<String> proxied() {
         return List.of(
-                "ct state new oifname \"" + transit + "\" " + BE_PATIENT,
-                "ct state new oifname @bridges " + BE_PATIENT);
+                "ct state new oifname \"" + transit + "\" " + SET_LONG_TIMEOUTS,
+                "ct state new oifname @bridges " + SET_LONG_TIMEOUTS);
     }
 
     /**
      * Drops ICMP port unreachable from the resolver's port. While the daemon restarts, a DNS client retries after a
      * timeout but gives up if it is refused.
      */
-    private List<String> unheard() {
+    private List<String> dropUnreachableRules() {
         return rules.resolver() == 0
                 ? List.of()
                 : List.of("ip saddr @gateways icmp type destination-unreachable icmp code port-unreachable @th,240,16 "
@@ -251,7 +251,7 @@ final class TableText {
     }
 
     /** Masquerades connections whose responses would otherwise not return through this node. */
-    private List<String> answered() {
+    private List<String> masqueradeRules() {
         return lines(
                 "ip saddr . ip daddr @selves masquerade",
                 "ct mark and 0xffff0000 != " + ConnectionMark.text(ConnectionMark.OURS) + " return",

@@ -20,7 +20,7 @@ final class WholeTable {
     private WholeTable() {}
 
     /** For {@code start}, see {@link RoundRobinRule#text}. */
-    static void tell(HostProgram nft, Ruleset wanted, IntUnaryOperator start) throws IOException {
+    static void load(HostProgram nft, Ruleset wanted, IntUnaryOperator start) throws IOException {
         try {
             var chains = chains(nft, wanted);
             if (!chains.isEmpty()) {

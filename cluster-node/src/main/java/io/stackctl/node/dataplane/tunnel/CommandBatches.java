@@ -29,7 +29,7 @@ final class CommandBatches {
     }
 
     /** A failed command and the program's error message. */
-    record Failure(String command, String words) {}
+    record Failure(String command, String text) {}
 
     /**
      * Runs every command. A failed command does not affect the others.
@@ -44,7 +44,7 @@ final class CommandBatches {
                 // The process caches interface indexes and would use stale ones.
                 process.end();
             }
-            failures.addAll(failures(some, process.ask(some)));
+            failures.addAll(failures(some, process.execute(some)));
         }
         return failures;
     }
@@ -54,11 +54,11 @@ final class CommandBatches {
         process.end();
     }
 
-    private static List<Failure> failures(List<String> commands, List<String> said) throws IOException {
+    private static List<Failure> failures(List<String> commands, List<String> output) throws IOException {
         var failures = new ArrayList<Failure>();
         var words = new ArrayList<String>();
-        int end = number(said.getLast());
-        for (var line : said) {
+        int end = number(output.getLast());
+        for (var line : output) {
             int number = number(line);
             if (number == 0) {
                 words.add(line);

@@ -57,19 +57,19 @@ final class Coprocess {
      * @return the output, including the error for the end marker
      * @throws IOException if the program is missing, exits or hangs; it is then unknown which lines ran
      */
-    synchronized List<String> ask(List<String> lines) throws IOException {
+    synchronized List<String> execute(List<String> lines) throws IOException {
         if (running.filter(Running::isAlive).isEmpty() || batches == BATCHES_MOST) {
             start();
         }
         batches++;
         var process = running.orElseThrow();
-        var answer = new FutureTask<>(() -> process.ask(lines));
-        Thread.ofVirtual().name("coprocess").start(answer);
-        boolean answered = false;
+        var response = new FutureTask<>(() -> process.execute(lines));
+        Thread.ofVirtual().name("coprocess").start(response);
+        boolean responded = false;
         try {
-            var said = answer.get(limit.toNanos(), TimeUnit.NANOSECONDS);
-            answered = true;
-            return said;
+            var output = response.get(limit.toNanos(), TimeUnit.NANOSECONDS);
+            responded = true;
+            return output;
         } catch (TimeoutException late) {
             throw new IOException("timed out after " + limit.toSeconds() + " s");
         } catch (ExecutionException failure) {
@@ -79,7 +79,7 @@ final class Coprocess {
             throw new IOException("interrupted");
         } finally {
             usedAt = System.nanoTime();
-            if (!answered) {
+            if (!responded) {
                 end();
             }
         }
@@ -127,20 +127,20 @@ final class Coprocess {
             return process.isAlive();
         }
 
-        List<String> ask(List<String> lines) throws IOException {
+        List<String> execute(List<String> lines) throws IOException {
             // Write and read concurrently, because a full pipe would block the other side.
             Thread.startVirtualThread(() -> write(lines));
-            var said = new ArrayList<String>();
+            var output = new ArrayList<String>();
             boolean last = false;
             while (!last) {
-                var line = readLine(said);
+                var line = readLine(output);
                 last = line.contains(END);
-                if (last || said.size() < LINES_MOST) {
-                    said.add(line);
+                if (last || output.size() < LINES_MOST) {
+                    output.add(line);
                 }
             }
-            said.add(readLine(said));
-            return said;
+            output.add(readLine(output));
+            return output;
         }
 
         private void write(List<String> lines) {
@@ -156,7 +156,7 @@ final class Coprocess {
         }
 
         /** Reads the next line, truncated to the length limit. */
-        private String readLine(List<String> said) throws IOException {
+        private String readLine(List<String> received) throws IOException {
             var line = new StringBuilder();
             int next = output.read();
             while (next >= 0 && next != '\n') {
@@ -166,7 +166,7 @@ final class Coprocess {
                 next = output.read();
             }
             if (next < 0) {
-                throw new IOException("the process exited: " + (said.isEmpty() ? line : said.getLast()));
+                throw new IOException("the process exited: " + (received.isEmpty() ? line : received.getLast()));
             }
             return line.toString();
         }

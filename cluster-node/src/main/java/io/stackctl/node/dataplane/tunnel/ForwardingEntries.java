@@ -16,7 +16,7 @@ final class ForwardingEntries {
     private final HostProgram fdb;
     private final String device;
     private final boolean bridged;
-    private final String way;
+    private final String nodeAddress;
     private final Optional<Ipv6Subnet> ipv6;
     private Table<Ipv4Address, String> known;
 
@@ -42,7 +42,7 @@ final class ForwardingEntries {
             Optional<String> by,
             Optional<Ipv6Subnet> ipv6) {
         this.ipv6 = ipv6;
-        this.way = by.map(face -> " via " + face).orElse("");
+        this.nodeAddress = by.map(face -> " via " + face).orElse("");
         this.ip = ip;
         this.fdb = fdb;
         this.device = device;
@@ -54,19 +54,19 @@ final class ForwardingEntries {
     void set(Table<Ipv4Address, String> wanted) throws IOException {
         var forgotten = new ArrayList<String>();
         var forwards = new ArrayList<String>();
-        var neighbours = new ArrayList<String>();
+        var neighbors = new ArrayList<String>();
         var touched = new ArrayList<Ipv4Address>();
         known.forEachChange(
                 wanted,
                 (address, node) -> {
                     touched.add(address);
                     forwards.add("fdb replace %s dev %s dst %s%s self permanent"
-                            .formatted(HardwareAddress.of(address), device, node, way));
+                            .formatted(HardwareAddress.of(address), device, node, nodeAddress));
                     if (bridged) {
                         forwards.add(
                                 "fdb replace %s dev %s master static".formatted(HardwareAddress.of(address), device));
                     }
-                    addresses(address).forEach(one -> neighbours.add(neighbour(one, address)));
+                    addresses(address).forEach(one -> neighbors.add(neighbor(one, address)));
                 },
                 address -> {
                     touched.add(address);
@@ -76,13 +76,13 @@ final class ForwardingEntries {
                     }
                     // Replace first, because deleting a missing entry would count as a failure.
                     addresses(address).forEach(one -> {
-                        neighbours.add(neighbour(one, address));
-                        neighbours.add("neigh del %s dev %s".formatted(one, device));
+                        neighbors.add(neighbor(one, address));
+                        neighbors.add("neigh del %s dev %s".formatted(one, device));
                     });
                 });
         if (!forgotten.isEmpty() || !forwards.isEmpty()) {
             try {
-                tell(forgotten, forwards, neighbours);
+                applyEntries(forgotten, forwards, neighbors);
             } catch (IOException refused) {
                 // The kernel may have applied any subset, so the next call must rewrite or remove each of these
                 // entries.
@@ -93,9 +93,10 @@ final class ForwardingEntries {
         known = wanted;
     }
 
-    private void tell(List<String> forgotten, List<String> forwards, List<String> neighbours) throws IOException {
+    private void applyEntries(List<String> forgotten, List<String> forwards, List<String> neighbors)
+            throws IOException {
         var resolved = new FutureTask<>(() -> {
-            ip.doAll(neighbours);
+            ip.doAll(neighbors);
             return true;
         });
         Thread.ofVirtual().name("neighbours").start(resolved);
@@ -113,13 +114,13 @@ final class ForwardingEntries {
                 .orElseGet(() -> List.of(address.toString()));
     }
 
-    private String neighbour(String address, Ipv4Address of) {
+    private String neighbor(String address, Ipv4Address of) {
         return "neigh replace %s lladdr %s dev %s nud permanent".formatted(address, HardwareAddress.of(of), device);
     }
 
-    private static void await(FutureTask<Boolean> told) throws IOException {
+    private static void await(FutureTask<Boolean> resolved) throws IOException {
         try {
-            var _ = told.get();
+            var _ = resolved.get();
         } catch (ExecutionException failure) {
             throw failure.getCause() instanceof IOException refused ? refused : new IOException(failure.getCause());
         } catch (InterruptedException _) {
@@ -132,7 +133,7 @@ final class ForwardingEntries {
     boolean areIn(KernelEntries kernel) {
         return known.keys()
                 .allMatch(address ->
-                        kernel.lead(device, address, known.get(address).orElseThrow() + way, bridged)
+                        kernel.lead(device, address, known.get(address).orElseThrow() + nodeAddress, bridged)
                                 && addresses(address).stream().allMatch(one -> kernel.knows(device, one, address)));
     }
 }

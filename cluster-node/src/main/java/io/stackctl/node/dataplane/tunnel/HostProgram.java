@@ -15,10 +15,11 @@ import java.util.concurrent.TimeUnit;
 
 /** Runs a host networking program such as {@code ip}. Many changes share one process. */
 public final class HostProgram {
-    private static final List<String> FOLDERS = List.of("/usr/sbin", "/sbin", "/usr/bin", "/bin", "/usr/local/sbin");
+    private static final List<String> DIRECTORIES =
+            List.of("/usr/sbin", "/sbin", "/usr/bin", "/bin", "/usr/local/sbin");
     private static final Path INTERFACES = Path.of("/sys/class/net");
     private static final Duration LIMIT = Duration.ofSeconds(10);
-    private static final int WORDS_MOST = 500;
+    private static final int MAX_OUTPUT_LENGTH = 500;
 
     /** A long-running process is stopped after this much time without a change. */
     private static final Duration IDLE = Duration.ofMinutes(1);
@@ -40,8 +41,8 @@ public final class HostProgram {
 
     /** Returns empty if the program is not installed. */
     public static Optional<HostProgram> find(String name) {
-        return FOLDERS.stream()
-                .map(folder -> Path.of(folder, name))
+        return DIRECTORIES.stream()
+                .map(directory -> Path.of(directory, name))
                 .filter(Files::isExecutable)
                 .findFirst()
                 .map(program -> of(List.of(program.toString())));
@@ -85,7 +86,7 @@ public final class HostProgram {
         for (var failure : batches(all)) {
             if (!mayFail.contains(failure.command())) {
                 batches.restart();
-                throw refusal(failure.words(), failure.command());
+                throw refusal(failure.text(), failure.command());
             }
         }
     }
@@ -104,15 +105,15 @@ public final class HostProgram {
             var _ = run(statements, "-f", "-");
             return;
         }
-        var wrong = changes(statements);
-        if (!wrong.isEmpty()) {
-            throw refusal(String.join("\n", wrong), "-i");
+        var invalid = changes(statements);
+        if (!invalid.isEmpty()) {
+            throw refusal(String.join("\n", invalid), "-i");
         }
     }
 
     private List<String> changes(String statements) throws IOException {
         try {
-            return ruleset.make(statements);
+            return ruleset.apply(statements);
         } catch (IOException failure) {
             throw new IOException(name() + ": " + failure.getMessage(), failure);
         }
@@ -123,10 +124,10 @@ public final class HostProgram {
         return hasTunnel(device, port, "");
     }
 
-    /** {@code way} is the source address and underlying device as {@code ip} prints them; empty matches any. */
-    boolean hasTunnel(String device, int port, String way) throws IOException {
-        var said = run("", "-d", "link", "show", device);
-        return said.contains(" dstport " + port + " ") && said.contains(way);
+    /** {@code location} is the source address and underlying device as {@code ip} prints them; empty matches any. */
+    boolean hasTunnel(String device, int port, String location) throws IOException {
+        var output = run("", "-d", "link", "show", device);
+        return output.contains(" dstport " + port + " ") && output.contains(location);
     }
 
     /** The program ran to completion and reported a failure. */
@@ -146,31 +147,31 @@ public final class HostProgram {
      * @throws IOException if it fails or times out; the message includes its output
      */
     public String run(String input, String... arguments) throws IOException {
-        return ended(input, arguments).words();
+        return ended(input, arguments).allOutput();
     }
 
     /** Like {@link #run}, but returns only standard output, so that warnings cannot corrupt a long listing. */
     public String list(String... arguments) throws IOException {
-        return ended("", arguments).said();
+        return ended("", arguments).output();
     }
 
     private Ended ended(String input, String... arguments) throws IOException {
         var ended = end(input, arguments);
         if (ended.code() != 0) {
-            throw refusal(ended.words(), String.join(" ", arguments));
+            throw refusal(ended.allOutput(), String.join(" ", arguments));
         }
         return ended;
     }
 
-    private Refusal refusal(String words, String command) {
-        var said = words.strip();
-        return new Refusal(
-                name() + " " + command + " failed: " + said.substring(0, Math.min(said.length(), WORDS_MOST)));
+    private Refusal refusal(String text, String command) {
+        var output = text.strip();
+        return new Refusal(name() + " " + command + " failed: "
+                + output.substring(0, Math.min(output.length(), MAX_OUTPUT_LENGTH)));
     }
 
-    private record Ended(int code, String said, String complaints) {
-        String words() {
-            return said + complaints;
+    private record Ended(int code, String output, String errorOutput) {
+        String allOutput() {
+            return output + errorOutput;
         }
     }
 
@@ -180,14 +181,14 @@ public final class HostProgram {
         var process = new ProcessBuilder(command).start();
         // Use all pipes concurrently, because a full pipe would block the other side.
         Thread.startVirtualThread(() -> write(process, input));
-        var said = reading(process.getInputStream());
-        var complaints = reading(process.getErrorStream());
+        var output = reading(process.getInputStream());
+        var errorOutput = reading(process.getErrorStream());
         try {
             if (!process.waitFor(LIMIT.toMillis(), TimeUnit.MILLISECONDS)) {
                 process.destroyForcibly();
                 throw new IOException(name() + " timed out after " + LIMIT.toSeconds() + " s");
             }
-            return new Ended(process.exitValue(), said.join(), complaints.join());
+            return new Ended(process.exitValue(), output.join(), errorOutput.join());
         } catch (InterruptedException _) {
             process.destroyForcibly();
             Thread.currentThread().interrupt();

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  */
 final class KernelEntries {
     /** {@code 10.0.0.3 dev vx-1 lladdr 02:42:0a:00:00:03 PERMANENT}. */
-    private static final Pattern NEIGHBOUR = Pattern.compile("(?m)^(\\S+) dev (\\S+) lladdr (\\S+) ");
+    private static final Pattern NEIGHBOR = Pattern.compile("(?m)^(\\S+) dev (\\S+) lladdr (\\S+) ");
 
     /** {@code 02:42:0a:00:00:03 dev vx-1 dst 192.0.2.2 self permanent}, with {@code via} before {@code self}, and the same with {@code master br-1 static}. */
     private static final Pattern FORWARD = Pattern.compile("(?m)^(\\S+) dev (\\S+) (dst \\S+(?: via \\S+)?|master) ");
@@ -23,13 +23,13 @@ final class KernelEntries {
 
     static KernelEntries read(HostProgram ip, HostProgram fdb) throws IOException {
         var entries = new KernelEntries();
-        entries.add(NEIGHBOUR, ip.run("", "neigh", "show", "nud", "permanent"));
+        entries.add(NEIGHBOR, ip.run("", "neigh", "show", "nud", "permanent"));
         entries.add(FORWARD, fdb.run("", "fdb", "show"));
         return entries;
     }
 
-    private void add(Pattern pattern, String said) {
-        var lines = pattern.matcher(said);
+    private void add(Pattern pattern, String message) {
+        var lines = pattern.matcher(message);
         while (lines.find()) {
             there.add(lines.group(2) + " " + lines.group(1) + " " + lines.group(3));
         }

@@ -23,9 +23,9 @@ record RemoteAddresses(Table<Ipv4Address, String> all, Optional<String> here, Ta
         };
         known.all.forEachChange(
                 endpoints,
-                (address, behind) -> changes.left = node.equals(Optional.of(behind))
+                (address, nodeAddress) -> changes.left = node.equals(Optional.of(nodeAddress))
                         ? changes.left.without(address)
-                        : changes.left.with(address, behind),
+                        : changes.left.with(address, nodeAddress),
                 address -> changes.left = changes.left.without(address));
         return new RemoteAddresses(endpoints, node, changes.left);
     }

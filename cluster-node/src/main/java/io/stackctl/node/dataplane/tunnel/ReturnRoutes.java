@@ -31,7 +31,7 @@ public final class ReturnRoutes {
 
     private final HostProgram ip;
     private final String device;
-    private final TreeSet<Ipv4Address> told = new TreeSet<>();
+    private final TreeSet<Ipv4Address> applied = new TreeSet<>();
 
     /** {@code device} may be new or left by an earlier run of the daemon. */
     public ReturnRoutes(HostProgram ip, String device) {
@@ -42,7 +42,7 @@ public final class ReturnRoutes {
     /** {@code nodes} holds the transit addresses of all other nodes. */
     public void set(Collection<Ipv4Address> nodes) throws IOException {
         var wanted = new TreeSet<>(nodes);
-        if (wanted.equals(told)) {
+        if (wanted.equals(applied)) {
             return;
         }
         var there = new TreeSet<Integer>();
@@ -69,18 +69,18 @@ public final class ReturnRoutes {
         }
         there.forEach(mark -> lines.add("rule del " + rule(mark)));
         ip.doAll(lines);
-        told.clear();
-        told.addAll(wanted);
+        applied.clear();
+        applied.addAll(wanted);
     }
 
     /** Whether the kernel has accepted any route. */
     boolean wereTaken() {
-        return !told.isEmpty();
+        return !applied.isEmpty();
     }
 
     /** Whether the kernel still has all rules and routes. */
     boolean areThere() throws IOException {
-        if (told.isEmpty()) {
+        if (applied.isEmpty()) {
             return true;
         }
         var marks = new TreeSet<Integer>();
@@ -90,7 +90,7 @@ public final class ReturnRoutes {
                 .map(route -> route.group(1) + " " + route.group(2))
                 .collect(Collectors.toSet());
         return priorities.containsAll(List.of(PAST, END))
-                && told.stream()
+                && applied.stream()
                         .allMatch(node -> marks.contains(ConnectionMark.of(node))
                                 && routes.contains(node + " " + ConnectionMark.of(node)));
     }

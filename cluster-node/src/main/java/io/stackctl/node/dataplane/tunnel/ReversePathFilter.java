@@ -18,9 +18,9 @@ final class ReversePathFilter {
      * an operator can change at any time.
      */
     static void loosen(String device) throws IOException {
-        var machine = Files.readString(SOURCES.resolve("all/rp_filter")).strip();
+        var host = Files.readString(SOURCES.resolve("all/rp_filter")).strip();
         var own = SOURCES.resolve(device).resolve("rp_filter");
-        var wanted = machine.equals("0") ? "0" : "2";
+        var wanted = host.equals("0") ? "0" : "2";
         if (!Files.readString(own).strip().equals(wanted)) {
             Files.writeString(own, wanted);
         }

@@ -15,7 +15,7 @@ final class RulesetChanges {
     private static final int TEXT_MOST = 8 << 10;
 
     /** Lines in an error: the message, the input line, and a position marker. */
-    private static final int COMPLAINT = 3;
+    private static final int ERROR_LINES = 3;
 
     private final Coprocess process;
     private boolean usable = true;
@@ -38,7 +38,7 @@ final class RulesetChanges {
 
     private boolean isQuiet() {
         try {
-            boolean quiet = process.ask(List.of()).size() == COMPLAINT;
+            boolean quiet = process.execute(List.of()).size() == ERROR_LINES;
             if (!quiet) {
                 process.end();
             }
@@ -52,8 +52,9 @@ final class RulesetChanges {
      * Applies the change, given one statement per line. Returns empty on success; otherwise returns the errors and
      * changes nothing.
      */
-    List<String> make(String statements) throws IOException {
-        var said = process.ask(List.of(String.join("; ", statements.lines().toList())));
-        return said.subList(0, said.size() - COMPLAINT);
+    List<String> apply(String statements) throws IOException {
+        var output =
+                process.execute(List.of(String.join("; ", statements.lines().toList())));
+        return output.subList(0, output.size() - ERROR_LINES);
     }
 }

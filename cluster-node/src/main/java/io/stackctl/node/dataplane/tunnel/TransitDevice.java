@@ -21,15 +21,16 @@ final class TransitDevice {
 
     private final HostProgram ip;
     private final HostProgram fdb;
-    private Optional<Told> told = Optional.empty();
+    private Optional<AppliedConfiguration> applied = Optional.empty();
 
-    /** Fully applied to the kernel while {@link #told} is present. Most updates leave it unchanged. */
-    private Optional<Transit> followed = Optional.empty();
+    /** Fully applied to the kernel while {@link #applied} is present. Most updates leave it unchanged. */
+    private Optional<Transit> lastApplied = Optional.empty();
 
     private boolean stale;
 
     /** The configuration applied to the kernel for this node and the other nodes. */
-    private record Told(Ipv4Address own, int port, int prefix, ForwardingEntries entries, ReturnRoutes routes) {
+    private record AppliedConfiguration(
+            Ipv4Address own, int port, int prefix, ForwardingEntries entries, ReturnRoutes routes) {
         boolean isOf(Transit transit) {
             return own.equals(transit.own()) && port == transit.port() && prefix == transit.prefix();
         }
@@ -41,7 +42,7 @@ final class TransitDevice {
     }
 
     /** Nodes on the same host, as in tests, share its interfaces and need no forwarding. */
-    static boolean leadsAnywhere(Transit transit) {
+    static boolean hasRemoteHosts(Transit transit) {
         return transit.nodes().values().stream().distinct().count() > 1;
     }
 
@@ -58,7 +59,7 @@ final class TransitDevice {
         }
     }
 
-    /** Whether the device is still configured correctly. If not, the next {@link #follow} sets it up again. */
+    /** Whether the device is still configured correctly. If not, the next {@link #apply} sets it up again. */
     boolean isWhole(Transit transit, String owner, KernelEntries kernel) throws IOException {
         var face = Optional.ofNullable(NetworkInterface.getByName(NAME));
         boolean whole = isOf(owner)
@@ -68,9 +69,9 @@ final class TransitDevice {
                         .inetAddresses()
                         .anyMatch(address ->
                                 address.getHostAddress().equals(transit.own().toString()))
-                && told.map(known -> known.entries().areIn(kernel)).orElse(false)
-                && told.orElseThrow().routes().areThere();
-        told = whole ? told : Optional.empty();
+                && applied.map(known -> known.entries().areIn(kernel)).orElse(false)
+                && applied.orElseThrow().routes().areThere();
+        applied = whole ? applied : Optional.empty();
         if (whole) {
             letClientsThrough();
         }
@@ -89,20 +90,20 @@ final class TransitDevice {
     }
 
     /** {@code underlayMtu}: called only when the interface is set up, because it lists all interfaces of the host. */
-    void follow(Transit transit, String owner, IntSupplier underlayMtu) throws IOException {
-        if (told.isPresent() && followed.equals(Optional.of(transit)) && isOf(owner)) {
+    void apply(Transit transit, String owner, IntSupplier underlayMtu) throws IOException {
+        if (applied.isPresent() && lastApplied.equals(Optional.of(transit)) && isOf(owner)) {
             return;
         }
-        followed = Optional.empty();
+        lastApplied = Optional.empty();
         stale = false;
-        if (told.filter(before -> before.isOf(transit)).isEmpty() && isOf(owner)) {
-            told = Optional.empty();
+        if (applied.filter(before -> before.isOf(transit)).isEmpty() && isOf(owner)) {
+            applied = Optional.empty();
             if (!fits(transit)) {
                 remove();
             }
         }
         if (!isOf(owner)) {
-            if (told.isPresent() && Files.exists(INTERFACES.resolve(NAME))) {
+            if (applied.isPresent() && Files.exists(INTERFACES.resolve(NAME))) {
                 throw new IOException("another daemon on this host owns the interface " + NAME);
             }
             remove();
@@ -110,16 +111,16 @@ final class TransitDevice {
                     "link add %s address %s type vxlan id %d dstport %d nolearning"
                             .formatted(NAME, HardwareAddress.of(transit.own()), Vxlan.TRANSIT, transit.port()),
                     "link set %s alias %s".formatted(NAME, owner)));
-            told = Optional.empty();
+            applied = Optional.empty();
         }
-        if (told.isEmpty()) {
+        if (applied.isEmpty()) {
             // Also on an existing device: an earlier daemon may have set another MTU.
             int mtu = Math.max(Vxlan.LEAST_MTU, underlayMtu.getAsInt() - Vxlan.OVERHEAD);
             ip.doAll(List.of(
                     "link set " + NAME + " mtu " + mtu + " up",
                     "address replace " + transit.own() + "/" + transit.prefix() + " dev " + NAME));
             letClientsThrough();
-            told = Optional.of(new Told(
+            applied = Optional.of(new AppliedConfiguration(
                     transit.own(),
                     transit.port(),
                     transit.prefix(),
@@ -131,12 +132,12 @@ final class TransitDevice {
             others = entry.getKey().equals(transit.own()) ? others : others.with(entry.getKey(), entry.getValue());
         }
         stale = true;
-        told.get().entries().set(others);
+        applied.get().entries().set(others);
         // A kernel without routing rules rejects them from the start, and its networks still work.
-        stale = told.get().routes().wereTaken();
-        told.get().routes().set(others.keys().toList());
+        stale = applied.get().routes().wereTaken();
+        applied.get().routes().set(others.keys().toList());
         stale = false;
-        followed = Optional.of(transit);
+        lastApplied = Optional.of(transit);
     }
 
     /** Whether the device exists but the routes to other nodes failed to apply. */

@@ -30,7 +30,7 @@ final class TunnelDevice {
     private static final Pattern OURS = Pattern.compile(PREFIX + "[0-9a-f]{12}");
 
     /** Captures the address at the start of each line of {@code ip neigh show}. */
-    private static final Pattern NEIGHBOUR = Pattern.compile("(?m)^(\\d+\\.\\d+\\.\\d+\\.\\d+)\\s");
+    private static final Pattern NEIGHBOR = Pattern.compile("(?m)^(\\d+\\.\\d+\\.\\d+\\.\\d+)\\s");
 
     /** The kernel's IFF_UP interface flag. */
     private static final int IS_UP = 1;
@@ -109,15 +109,15 @@ final class TunnelDevice {
      * @param address this node's address for an encrypted network; otherwise empty
      */
     void join(Tunnel tunnel, Optional<String> address) throws IOException {
-        var way = address.map(own -> " local " + own + " dev " + WireguardDevice.NAME + " ");
+        var nodeAddress = address.map(own -> " local " + own + " dev " + WireguardDevice.NAME + " ");
         var lines = new ArrayList<String>();
-        if (Files.exists(INTERFACES.resolve(name)) && !ip.hasTunnel(name, tunnel.port(), way.orElse(""))) {
+        if (Files.exists(INTERFACES.resolve(name)) && !ip.hasTunnel(name, tunnel.port(), nodeAddress.orElse(""))) {
             ip.run("", "link", "del", name);
         }
         if (!Files.exists(INTERFACES.resolve(name))) {
             removeAbandoned();
             lines.add("link add " + name + " type vxlan id " + tunnel.vxlan().id() + " dstport " + tunnel.port()
-                    + way.orElse(" ") + "nolearning proxy");
+                    + nodeAddress.orElse(" ") + "nolearning proxy");
         }
         lines.add("link set " + name + " mtu " + mtu() + " master " + bridge + " alias " + owner + " up");
         ip.doAll(lines);
@@ -159,7 +159,7 @@ final class TunnelDevice {
     /** Returns the device's entries, including any that an earlier run of the daemon left. */
     ForwardingEntries entries(boolean encrypted, Optional<Ipv6Subnet> ipv6) throws IOException {
         var known = Table.<Ipv4Address, String>empty();
-        var lines = NEIGHBOUR.matcher(ip.run("", "neigh", "show", "dev", name, "nud", "permanent"));
+        var lines = NEIGHBOR.matcher(ip.run("", "neigh", "show", "dev", name, "nud", "permanent"));
         while (lines.find()) {
             var address = Ipv4Address.parse(lines.group(1));
             known = address.isPresent() ? known.with(address.get(), "") : known;

@@ -117,29 +117,29 @@ public final class Tunnels implements NetworkJoiner {
             return;
         }
         boolean encrypted = network.tunnel().get().vxlan().encrypted();
-        if (encrypted && way().isEmpty()) {
+        if (encrypted && transitNetwork().isEmpty()) {
             // This node's address is not known yet, or there are no other nodes.
             return;
         }
         if (!device.joins() || !joined.containsKey(network.id())) {
             if (encrypted) {
-                var way = way().orElseThrow();
+                var transit = transitNetwork().orElseThrow();
                 if (awaitsAddress()) {
-                    throw new IOException("no interface has " + own(way)
+                    throw new IOException("no interface has " + own(transit)
                             + ", this node's last known address; encrypted networks are unavailable until that address "
                             + "returns or a manager is reachable");
                 }
                 int mtu = WireguardDevice.mtu(underlayMtu(), device.mtu());
-                wireguard.hold(ip.get(), own(way), way.wireguardPort(), mtu);
+                wireguard.hold(ip.get(), own(transit), transit.wireguardPort(), mtu);
             }
-            device.join(network.tunnel().get(), encrypted ? way().map(Tunnels::own) : Optional.empty());
+            device.join(network.tunnel().get(), encrypted ? transitNetwork().map(Tunnels::own) : Optional.empty());
             joined.put(network.id(), device.entries(encrypted, network.ipv6()));
         }
         if (network.ipv6().isPresent()) {
             device.nameBridge(network.gateway());
         }
         if (latest.isPresent()) {
-            tell(network.id(), latest.get());
+            applyForwarding(network.id(), latest.get());
         }
     }
 
@@ -149,14 +149,14 @@ public final class Tunnels implements NetworkJoiner {
      * unreachable if this node claimed it.
      */
     private boolean awaitsAddress() throws IOException {
-        var own = way().map(Tunnels::own).filter(known -> kept && !known.equals(address));
+        var own = transitNetwork().map(Tunnels::own).filter(known -> kept && !known.equals(address));
         return own.isPresent()
                 && Underlay.having(own.get()).isEmpty()
                 && !(ip.isPresent() && wireguard.has(ip.get(), own.get()));
     }
 
     /** Returns the transit network, which exists once there are several nodes. */
-    private Optional<Transit> way() {
+    private Optional<Transit> transitNetwork() {
         return latest.flatMap(NodePicture::transit)
                 .filter(transit -> transit.nodes().containsKey(transit.own()));
     }
@@ -170,20 +170,22 @@ public final class Tunnels implements NetworkJoiner {
      * traffic into them.
      */
     private void reachPeers() throws IOException {
-        var behind = new TreeSet<String>();
+        var nodeAddresses = new TreeSet<String>();
         for (var network : encrypted()) {
             foreign.getOrDefault(network, RemoteAddresses.NONE)
                     .foreign()
                     .values()
-                    .forEach(behind::add);
+                    .forEach(nodeAddresses::add);
         }
         var peers = new TreeMap<String, String>();
-        way().ifPresent(way -> way.keys().forEach((node, key) -> {
-            var underlay = Optional.ofNullable(way.nodes().get(node)).filter(behind::contains);
-            if (underlay.isPresent() && WireguardKey.isKey(key)) {
-                peers.put(key, underlay.get());
-            }
-        }));
+        transitNetwork()
+                .ifPresent(transit -> transit.keys().forEach((node, key) -> {
+                    var underlay =
+                            Optional.ofNullable(transit.nodes().get(node)).filter(nodeAddresses::contains);
+                    if (underlay.isPresent() && WireguardKey.isKey(key)) {
+                        peers.put(key, underlay.get());
+                    }
+                }));
         try {
             wireguard.reach(peers);
         } catch (IOException refused) {
@@ -195,7 +197,7 @@ public final class Tunnels implements NetworkJoiner {
     /** Returns the encrypted networks that are connected to other nodes. */
     private List<NetworkId> encrypted() {
         return latest.stream()
-                .flatMap(picture -> picture.networks().values().stream())
+                .flatMap(nodeState -> nodeState.networks().values().stream())
                 .filter(Tunnels::isEncrypted)
                 .map(NetworkAssignment::id)
                 .filter(joined::containsKey)
@@ -211,10 +213,10 @@ public final class Tunnels implements NetworkJoiner {
      *
      * @param other the node's transit address
      */
-    public synchronized Optional<Boolean> encryptedWay(Ipv4Address other) {
+    public synchronized Optional<Boolean> respondsEncrypted(Ipv4Address other) {
         try {
-            var key = way().map(Transit::keys).map(keys -> keys.get(other));
-            return key.isPresent() ? wireguard.answers(key.get(), Instant.now()) : Optional.empty();
+            var key = transitNetwork().map(Transit::keys).map(keys -> keys.get(other));
+            return key.isPresent() ? wireguard.responds(key.get(), Instant.now()) : Optional.empty();
         } catch (IOException unknown) {
             return Optional.empty();
         }
@@ -225,62 +227,64 @@ public final class Tunnels implements NetworkJoiner {
      *
      * @throws IOException if a step failed; all other steps are still applied
      */
-    public synchronized void follow(NodePicture picture) throws IOException {
+    public synchronized void apply(NodePicture nodeState) throws IOException {
         kept = false;
-        followAll(picture);
+        applyAll(nodeState);
     }
 
     /**
      * Applies the state that an earlier run of the daemon saved to disk. Another host may have received this host's
      * address since then.
      */
-    public synchronized void resume(NodePicture picture) throws IOException {
+    public synchronized void resume(NodePicture nodeState) throws IOException {
         kept = true;
-        followAll(picture);
+        applyAll(nodeState);
     }
 
-    private void followAll(NodePicture picture) throws IOException {
+    private void applyAll(NodePicture nodeState) throws IOException {
         boolean first = latest.isEmpty();
-        if (!TunnelDevice.settings(latest).equals(TunnelDevice.settings(Optional.of(picture)))) {
+        if (!TunnelDevice.settings(latest).equals(TunnelDevice.settings(Optional.of(nodeState)))) {
             // The port, and this node's address for encrypted networks, are fixed when a device is created, so
             // recreate all devices.
             joined.clear();
         }
-        latest = Optional.of(picture);
+        latest = Optional.of(nodeState);
         stale = false;
-        var troubles = new FailureCollector();
-        for (var network : picture.networks().values()) {
-            troubles.collect(() -> lead(network));
+        var failures = new FailureCollector();
+        for (var network : nodeState.networks().values()) {
+            failures.collect(() -> lead(network));
         }
-        troubles.collect(() -> followTransit(picture));
+        failures.collect(() -> applyTransit(nodeState));
         for (var left : new HashSet<>(joined.keySet())) {
-            var network = Optional.ofNullable(picture.networks().get(left));
+            var network = Optional.ofNullable(nodeState.networks().get(left));
             if (network.flatMap(NetworkAssignment::tunnel).isEmpty()) {
                 leave(left);
             }
         }
-        troubles.collect(() -> {
+        failures.collect(() -> {
             if (!encrypted().isEmpty()) {
                 reachPeers();
-            } else if (picture.networks().values().stream().noneMatch(Tunnels::isEncrypted)) {
+            } else if (nodeState.networks().values().stream().noneMatch(Tunnels::isEncrypted)) {
                 wireguard.remove(ip);
             }
         });
         if (first) {
             var staying = new ArrayList<>(List.of(TRANSIT, WIREGUARD));
-            picture.networks().values().stream()
+            nodeState.networks().values().stream()
                     .filter(network -> network.tunnel().isPresent())
                     .forEach(network -> staying.add(TunnelDevice.name(network.id())));
             sweep(staying);
         }
-        troubles.throwFirst();
+        failures.throwFirst();
     }
 
-    private void followTransit(NodePicture picture) throws IOException {
-        if (picture.transit().filter(TransitDevice::leadsAnywhere).isPresent() && ip.isPresent() && fdb.isPresent()) {
+    private void applyTransit(NodePicture nodeState) throws IOException {
+        if (nodeState.transit().filter(TransitDevice::hasRemoteHosts).isPresent()
+                && ip.isPresent()
+                && fdb.isPresent()) {
             transit = transit.or(() -> Optional.of(new TransitDevice(ip.get(), fdb.get())));
             try {
-                transit.get().follow(picture.transit().get(), node.value(), this::underlayMtu);
+                transit.get().apply(nodeState.transit().get(), node.value(), this::underlayMtu);
             } finally {
                 stale |= transit.get().isStale();
             }
@@ -301,7 +305,7 @@ public final class Tunnels implements NetworkJoiner {
 
     /** Whether there are nodes on other hosts; empty until the managers have sent that information. */
     public synchronized Optional<Boolean> leadAnywhere() {
-        return latest.flatMap(NodePicture::transit).map(TransitDevice::leadsAnywhere);
+        return latest.flatMap(NodePicture::transit).map(TransitDevice::hasRemoteHosts);
     }
 
     /**
@@ -326,14 +330,14 @@ public final class Tunnels implements NetworkJoiner {
                 var entries = Optional.ofNullable(joined.get(network));
                 if (device.hasBridge()
                         && !(device.joins()
-                                && entries.map(told -> told.areIn(kernel)).orElse(false))) {
+                                && entries.map(applied -> applied.areIn(kernel)).orElse(false))) {
                     joined.remove(network);
                     whole = false;
                 }
             }
             if (!whole) {
                 LOG.warn("another program changed the overlay network interfaces; restoring them");
-                followAll(latest.get());
+                applyAll(latest.get());
             }
         } catch (IOException failure) {
             LOG.warn("cannot check or restore the overlay network interfaces: {}", failure.getMessage());
@@ -346,26 +350,26 @@ public final class Tunnels implements NetworkJoiner {
         sweep(List.of());
     }
 
-    private void tell(NetworkId network, NodePicture picture) throws IOException {
-        var here = picture.transit().map(way -> way.nodes().get(way.own()));
+    private void applyForwarding(NetworkId network, NodePicture nodeState) throws IOException {
+        var here = nodeState.transit().map(transit -> transit.nodes().get(transit.own()));
         var next = foreign.getOrDefault(network, RemoteAddresses.NONE)
-                .next(picture.endpoints().getOrDefault(network, Table.empty()), here);
+                .next(nodeState.endpoints().getOrDefault(network, Table.empty()), here);
         foreign.put(network, next);
         try {
-            Optional.ofNullable(joined.get(network)).orElseThrow().set(next.besides(own(network, picture)));
+            Optional.ofNullable(joined.get(network)).orElseThrow().set(next.besides(own(network, nodeState)));
         } catch (IOException refused) {
             stale = true;
             throw refused;
         }
     }
 
-    private static List<Ipv4Address> own(NetworkId network, NodePicture picture) {
-        return picture.transit().isPresent()
+    private static List<Ipv4Address> own(NetworkId network, NodePicture nodeState) {
+        return nodeState.transit().isPresent()
                 ? List.of()
                 : Stream.concat(
-                                Optional.ofNullable(picture.networks().get(network)).stream()
+                                Optional.ofNullable(nodeState.networks().get(network)).stream()
                                         .map(NetworkAssignment::gateway),
-                                picture.tasks().values().stream()
+                                nodeState.tasks().values().stream()
                                         .flatMap(task -> task.addresses().stream())
                                         .filter(given -> given.network().equals(network))
                                         .map(given -> given.address()))

@@ -28,11 +28,11 @@ public final class Underlay {
     private Underlay() {}
 
     /** Returns the data path on which overlay traffic arrives; empty while the specified interface has no address. */
-    static Optional<DataPath> path(String said, List<String> clusterHosts) {
+    static Optional<DataPath> path(String message, List<String> clusterHosts) {
         try {
-            var named = said.isEmpty() ? null : NetworkInterface.getByName(said);
+            var named = message.isEmpty() ? null : NetworkInterface.getByName(message);
             return named == null
-                    ? Optional.of(new DataPath(said, mtu(said, clusterHosts)))
+                    ? Optional.of(new DataPath(message, mtu(message, clusterHosts)))
                     : named.inetAddresses()
                             .filter(Inet4Address.class::isInstance)
                             .findFirst()

@@ -25,10 +25,10 @@ final class VxlanSupport {
                     "link add " + device + " type vxlan id " + (1 + number) + " dstport 1", "link del " + device));
             return true;
         } catch (IOException cannot) {
-            var words = String.valueOf(cannot.getMessage());
-            if (!words.equals(obstacle)) {
-                LOG.warn("containers on this node cannot reach containers on other nodes: {}", words);
-                obstacle = words;
+            var text = String.valueOf(cannot.getMessage());
+            if (!text.equals(obstacle)) {
+                LOG.warn("containers on this node cannot reach containers on other nodes: {}", text);
+                obstacle = text;
             }
             return false;
         }

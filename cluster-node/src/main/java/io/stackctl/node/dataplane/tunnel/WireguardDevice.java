@@ -66,7 +66,7 @@ final class WireguardDevice {
     private Optional<WireguardKey> key = Optional.empty();
     private String obstacle = "";
     private int port;
-    private long nextLook = System.nanoTime();
+    private long nextCheck = System.nanoTime();
 
     /** Peer addresses by public key; empty while the kernel's configuration is unknown. */
     private Optional<Map<String, String>> peers = Optional.empty();
@@ -78,23 +78,23 @@ final class WireguardDevice {
 
     /** Returns this node's public key, or empty if the node has no WireGuard. */
     Optional<String> publicKey(HostProgram ip) {
-        if (key.isEmpty() && System.nanoTime() - nextLook >= 0) {
+        if (key.isEmpty() && System.nanoTime() - nextCheck >= 0) {
             wg = wg.or(() -> HostProgram.find("wg"));
             try {
                 var before = wg.isPresent() && isOurs() ? kept(wg.get()) : Optional.<WireguardKey>empty();
                 key = wg.isEmpty() || before.isPresent() ? before : Optional.of(first(ip));
             } catch (IOException cannot) {
-                nextLook = System.nanoTime() + PollIntervals.WIREGUARD.toNanos();
-                tell("this node cannot join encrypted networks: " + cannot.getMessage());
+                nextCheck = System.nanoTime() + PollIntervals.WIREGUARD.toNanos();
+                logFailure("this node cannot join encrypted networks: " + cannot.getMessage());
             }
         }
         return key.map(WireguardKey::open);
     }
 
-    private void tell(String trouble) {
-        if (!trouble.equals(obstacle)) {
-            LOG.info("{}", trouble);
-            obstacle = trouble;
+    private void logFailure(String problem) {
+        if (!problem.equals(obstacle)) {
+            LOG.info("{}", problem);
+            obstacle = problem;
         }
     }
 
@@ -112,7 +112,7 @@ final class WireguardDevice {
     private static WireguardKey first(HostProgram ip) throws IOException {
         var probe = TunnelDevice.PREFIX + "wg" + ProcessHandle.current().pid() % 1_000_000;
         ip.doAll(List.of("link add " + probe + " type wireguard", "link del " + probe));
-        return WireguardKey.make();
+        return WireguardKey.generate();
     }
 
     private boolean isOurs() throws IOException {
@@ -251,7 +251,7 @@ final class WireguardDevice {
     }
 
     /** Whether the node responds; empty if it is not a peer of this node. */
-    Optional<Boolean> answers(String other, Instant now) throws IOException {
+    Optional<Boolean> responds(String other, Instant now) throws IOException {
         if (wg.isEmpty() || !peers.orElse(Map.of()).containsKey(other)) {
             return Optional.empty();
         }

@@ -26,7 +26,7 @@ final class WireguardKey {
         this.open = open;
     }
 
-    static WireguardKey make() {
+    static WireguardKey generate() {
         try {
             var pair = KeyPairGenerator.getInstance("X25519").generateKeyPair();
             var scalar = ((XECPrivateKey) pair.getPrivate()).getScalar().orElseThrow();

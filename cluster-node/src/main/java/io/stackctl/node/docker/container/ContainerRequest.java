@@ -69,21 +69,21 @@ public final class ContainerRequest {
     }
 
     /** Returns warnings for what an engine with this API version, or with SELinux, would silently ignore. */
-    public static List<String> unheard(ContainerDefinition order, ApiVersion engine, boolean labels) {
-        var unheard = new ArrayList<String>();
+    public static List<String> ignoredSettings(ContainerDefinition order, ApiVersion engine, boolean labels) {
+        var ignored = new ArrayList<String>();
         boolean startInterval = order.spec()
                 .container()
                 .healthcheck()
                 .flatMap(Healthcheck::startInterval)
                 .isPresent();
         if (startInterval && engine.compareTo(ApiVersion.START_INTERVAL) < 0) {
-            unheard.add("the health check's start_interval is ignored because it requires Docker Engine 25 or later");
+            ignored.add("the health check's start_interval is ignored because it requires Docker Engine 25 or later");
         }
         order.files().stream()
-                .filter(file -> labels && !MountRequest.labelled(file))
-                .forEach(file -> unheard.add("the container may be unable to read " + file.target()
+                .filter(file -> labels && !MountRequest.labeled(file))
+                .forEach(file -> ignored.add("the container may be unable to read " + file.target()
                         + ": the engine cannot set an SELinux label on a file whose path contains a colon"));
-        return unheard;
+        return ignored;
     }
 
     /** Builds the endpoint settings for both create and connect requests. */

@@ -22,7 +22,7 @@ final class MountRequest {
             }
         }
         for (var file : order.files()) {
-            if (labels && labelled(file)) {
+            if (labels && labeled(file)) {
                 // Only the short syntax can make the engine apply a private SELinux label.
                 host.withArrayProperty("Binds")
                         .add(file.source() + ":" + file.target() + (file.readOnly() ? ":ro,Z" : ":rw,Z"));
@@ -37,7 +37,7 @@ final class MountRequest {
     }
 
     /** The short syntax cannot express a path that contains a colon. */
-    static boolean labelled(FileBind file) {
+    static boolean labeled(FileBind file) {
         return !file.source().toString().contains(":") && !file.target().contains(":");
     }
 

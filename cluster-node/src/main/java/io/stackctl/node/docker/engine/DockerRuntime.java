@@ -97,13 +97,13 @@ public final class DockerRuntime implements ContainerRuntime {
     @Override
     public EngineDescription describe() throws RuntimeFailure {
         var info = http.call(EngineCall.get("info").within(EngineLimits.DESCRIBE));
-        resolver.look(info);
+        resolver.refresh(info);
         return EngineReader.read(info, http.apiVersion(), sharedVolumes.names());
     }
 
     @Override
     public ResolverDefaults resolverDefaults() throws RuntimeFailure {
-        resolver.look(http.info());
+        resolver.refresh(http.info());
         return resolver.defaults();
     }
 
@@ -159,7 +159,7 @@ public final class DockerRuntime implements ContainerRuntime {
         try {
             pull(call, progress);
         } catch (RuntimeFailure failure) {
-            throw RegistryAccess.told(failure);
+            throw RegistryAccess.classify(failure);
         }
     }
 
@@ -189,15 +189,16 @@ public final class DockerRuntime implements ContainerRuntime {
         if (ImageName.isId(reference)) {
             return Optional.empty();
         }
-        var call = EngineCall.get("distribution", reference, "json").within(RegistryLimits.ANSWER);
+        var call = EngineCall.get("distribution", reference, "json").within(RegistryLimits.RESPONSE_TIMEOUT);
         JsonNode found;
         try {
             found = http.call(
                     login.map(known -> call.header(LOGIN, known.encoded())).orElse(call));
         } catch (RuntimeFailure failure) {
             throw failure.late()
-                    ? new RuntimeFailure(Kind.BROKEN, "no response within " + RegistryLimits.ANSWER.toSeconds() + " s")
-                    : RegistryAccess.told(failure);
+                    ? new RuntimeFailure(
+                            Kind.BROKEN, "no response within " + RegistryLimits.RESPONSE_TIMEOUT.toSeconds() + " s")
+                    : RegistryAccess.classify(failure);
         }
         var digest = found.path("Descriptor").path("digest").asString("");
         if (digest.isEmpty()) {
@@ -210,7 +211,7 @@ public final class DockerRuntime implements ContainerRuntime {
     public void ensureNetwork(NetworkAssignment network) throws RuntimeFailure {
         networks.ensure(network);
         // DNS is served on this network next, and even the first query must go to the right upstream servers.
-        resolver.look(http.info());
+        resolver.refresh(http.info());
     }
 
     @Override
@@ -255,14 +256,14 @@ public final class DockerRuntime implements ContainerRuntime {
         var call = EngineCall.post("containers", "create")
                 .with("name", order.name())
                 .since(ContainerRequest.needs(order));
-        var engine = new EngineTraits(http.speak(call), EngineReader.confinedBy(http.info(), "selinux"));
+        var engine = new EngineTraits(http.apiVersionFor(call), EngineReader.confinedBy(http.info(), "selinux"));
         try {
-            var made = http.call(call.sending(rotation.apply(ContainerRequest.of(order, engine), http.info())));
-            var id = made.path("Id").asString("");
+            var created = http.call(call.sending(rotation.apply(ContainerRequest.of(order, engine), http.info())));
+            var id = created.path("Id").asString("");
             connect(id, order, connected(order, engine));
             var warnings = new ArrayList<String>();
-            made.path("Warnings").forEach(warning -> warnings.add(warning.asString("")));
-            warnings.addAll(ContainerRequest.unheard(order, http.apiVersion(), engine.labels()));
+            created.path("Warnings").forEach(warning -> warnings.add(warning.asString("")));
+            warnings.addAll(ContainerRequest.ignoredSettings(order, http.apiVersion(), engine.labels()));
             warnings.addAll(ExistingVolumes.warnings(http, order.mounts()));
             return new Created(id, warnings);
         } catch (RuntimeFailure failure) {

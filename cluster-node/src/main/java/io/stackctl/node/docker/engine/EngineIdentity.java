@@ -79,7 +79,7 @@ final class EngineIdentity {
     }
 
     /** Whether clients may use this API version. Contacts the engine only for a version outside its last known range. */
-    boolean speaks(String text) throws RuntimeFailure {
+    boolean supports(String text) throws RuntimeFailure {
         var wanted = ApiVersion.parse(text);
         if (version.isPresent() && covers(version.get(), wanted)) {
             return true;

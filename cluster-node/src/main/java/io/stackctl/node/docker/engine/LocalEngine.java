@@ -62,8 +62,8 @@ public final class LocalEngine implements AutoCloseable {
         return identity.pingHeaders();
     }
 
-    public boolean speaks(String version) throws RuntimeFailure {
-        return identity.speaks(version);
+    public boolean supports(String version) throws RuntimeFailure {
+        return identity.supports(version);
     }
 
     /**
@@ -107,10 +107,10 @@ public final class LocalEngine implements AutoCloseable {
         for (var parameter : query.entrySet()) {
             call = call.with(parameter.getKey(), parameter.getValue());
         }
-        var spoken = version.isPresent() ? ApiVersion.parse(version.get()) : followers.apiVersion();
+        var apiVersion = version.isPresent() ? ApiVersion.parse(version.get()) : followers.apiVersion();
         var edited = new ArrayList<String>();
         long size = 0;
-        try (var response = followers.open(call, spoken);
+        try (var response = followers.open(call, apiVersion);
                 var objects = EngineHttp.JSON.readerFor(ObjectNode.class).<ObjectNode>readValues(response.getBody())) {
             while (objects.hasNextValue()) {
                 var object = objects.nextValue();

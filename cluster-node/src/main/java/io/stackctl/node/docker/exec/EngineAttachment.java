@@ -21,7 +21,7 @@ record EngineAttachment(EngineHttp http, String container) implements EngineProc
                 .with("stdout", true)
                 .with("stderr", true);
         try {
-            var stream = EngineStream.open(http.address(), call.target(http.speak(call)), "");
+            var stream = EngineStream.open(http.address(), call.target(http.apiVersionFor(call)), "");
             return new EngineProcessStream(http, new EngineAttachment(http, container), terminal, stream);
         } catch (IOException failure) {
             throw http.lost(failure);
@@ -42,7 +42,7 @@ record EngineAttachment(EngineHttp http, String container) implements EngineProc
 
     /** If the input is closed, the engine also closes the output, even while the process is still writing. */
     @Override
-    public boolean hearsEndOfInput() {
+    public boolean supportsHalfClose() {
         return false;
     }
 }

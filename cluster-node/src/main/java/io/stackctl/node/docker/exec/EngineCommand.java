@@ -38,7 +38,7 @@ record EngineCommand(EngineHttp http, String id) implements EngineProcessStream.
                 .put("Tty", order.terminal().isPresent());
         var call = EngineCall.post("exec", id, "start");
         try {
-            var stream = EngineStream.open(http.address(), call.target(http.speak(call)), start.toString());
+            var stream = EngineStream.open(http.address(), call.target(http.apiVersionFor(call)), start.toString());
             var command = new EngineProcessStream(
                     http, new EngineCommand(http, id), order.terminal().isPresent(), stream);
             if (!sized && order.terminal().isPresent()) {
@@ -71,7 +71,7 @@ record EngineCommand(EngineHttp http, String id) implements EngineProcessStream.
     }
 
     @Override
-    public boolean hearsEndOfInput() {
+    public boolean supportsHalfClose() {
         return true;
     }
 }

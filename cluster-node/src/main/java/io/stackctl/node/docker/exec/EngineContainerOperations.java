@@ -25,8 +25,8 @@ public record EngineContainerOperations(EngineHttp http, String container) imple
     }
 
     @Override
-    public Optional<Kind> look(String path) throws RuntimeFailure {
-        return files().look(path);
+    public Optional<Kind> fileKind(String path) throws RuntimeFailure {
+        return files().fileKind(path);
     }
 
     @Override
@@ -35,8 +35,8 @@ public record EngineContainerOperations(EngineHttp http, String container) imple
     }
 
     @Override
-    public ContainerCommand put(String folder) throws RuntimeFailure {
-        return files().put(folder);
+    public ContainerCommand put(String directory) throws RuntimeFailure {
+        return files().put(directory);
     }
 
     @Override

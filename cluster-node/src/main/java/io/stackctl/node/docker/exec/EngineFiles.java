@@ -20,7 +20,7 @@ record EngineFiles(EngineHttp http, String container) {
     private static final String STAT = "X-Docker-Container-Path-Stat";
 
     /** Bits of Go's file mode. */
-    private static final long FOLDER = 1L << 31;
+    private static final long DIRECTORY = 1L << 31;
 
     private static final long LINK = 1L << 27;
 
@@ -28,7 +28,7 @@ record EngineFiles(EngineHttp http, String container) {
         return call.with("path", path);
     }
 
-    Optional<ContainerOperations.Kind> look(String path) throws RuntimeFailure {
+    Optional<ContainerOperations.Kind> fileKind(String path) throws RuntimeFailure {
         var there = path;
         for (int link = 0; link <= EngineLimits.LINKS; link++) {
             try (var response = http.open(archive(EngineCall.head("containers", container, "archive"), there))) {
@@ -38,7 +38,9 @@ record EngineFiles(EngineHttp http, String container) {
                 long mode = stat.path("mode").asLong(0);
                 if ((mode & LINK) == 0) {
                     return Optional.of(
-                            (mode & FOLDER) == 0 ? ContainerOperations.Kind.FILE : ContainerOperations.Kind.FOLDER);
+                            (mode & DIRECTORY) == 0
+                                    ? ContainerOperations.Kind.FILE
+                                    : ContainerOperations.Kind.DIRECTORY);
                 }
                 there = stat.path("linkTarget").asString("");
             } catch (RuntimeFailure failure) {
@@ -58,11 +60,11 @@ record EngineFiles(EngineHttp http, String container) {
         return new Archive(http, http.open(archive(EngineCall.get("containers", container, "archive"), path)));
     }
 
-    ContainerCommand put(String folder) throws RuntimeFailure {
-        var call = archive(EngineCall.put("containers", container, "archive"), folder)
+    ContainerCommand put(String directory) throws RuntimeFailure {
+        var call = archive(EngineCall.put("containers", container, "archive"), directory)
                 .with("noOverwriteDirNonDir", true);
         try {
-            return new Unpacking(http, EngineStream.upload(http.address(), call.target(http.speak(call))));
+            return new Unpacking(http, EngineStream.upload(http.address(), call.target(http.apiVersionFor(call))));
         } catch (IOException failure) {
             throw http.lost(failure);
         }

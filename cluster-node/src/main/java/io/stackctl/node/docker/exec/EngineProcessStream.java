@@ -36,7 +36,7 @@ final class EngineProcessStream implements ContainerCommand {
         State state() throws RuntimeFailure;
 
         /** Whether the end of input is forwarded to the process. */
-        boolean hearsEndOfInput();
+        boolean supportsHalfClose();
     }
 
     /** With {@code terminal}, stdout and stderr are one stream without frames. */
@@ -96,7 +96,7 @@ final class EngineProcessStream implements ContainerCommand {
 
     @Override
     public void endInput() {
-        if (!partner.hearsEndOfInput()) {
+        if (!partner.supportsHalfClose()) {
             return;
         }
         try {
@@ -132,7 +132,7 @@ final class EngineProcessStream implements ContainerCommand {
                 throw new RuntimeFailure(
                         RuntimeFailure.Kind.BROKEN, "the process closed its output but is still running");
             }
-            TimeUnit.NANOSECONDS.sleep(EngineLimits.EXIT_CODE_LOOK.toNanos());
+            TimeUnit.NANOSECONDS.sleep(EngineLimits.EXIT_CODE_POLL.toNanos());
         }
     }
 

@@ -100,17 +100,17 @@ public final class EngineHttp implements AutoCloseable {
 
     /** Returns the JSON response, or a missing node if it has no body. */
     public JsonNode call(EngineCall call) throws RuntimeFailure {
-        return call.limit().isZero() ? answer(call) : within(call.limit(), call.toString(), () -> answer(call));
+        return call.limit().isZero() ? readJson(call) : within(call.limit(), call.toString(), () -> readJson(call));
     }
 
     /**
      * The engine's socket has no timeout, so the call runs on another thread that is abandoned if it takes too long.
      */
     public <T> T within(Duration limit, String description, Callable<T> call) throws RuntimeFailure {
-        var answer = new FutureTask<>(call);
-        var thread = Thread.ofVirtual().name("engine-call").start(answer);
+        var response = new FutureTask<>(call);
+        var thread = Thread.ofVirtual().name("engine-call").start(response);
         try {
-            return answer.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+            return response.get(limit.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException failure) {
             if (failure.getCause() instanceof RuntimeFailure ofEngine) {
                 throw ofEngine;
@@ -129,7 +129,7 @@ public final class EngineHttp implements AutoCloseable {
         }
     }
 
-    private JsonNode answer(EngineCall call) throws RuntimeFailure {
+    private JsonNode readJson(EngineCall call) throws RuntimeFailure {
         try (var response = open(call)) {
             var bytes = response.getBody().readAllBytes();
             return bytes.length == 0 ? MissingNode.getInstance() : JSON.readTree(bytes);
@@ -140,7 +140,7 @@ public final class EngineHttp implements AutoCloseable {
 
     /** Opens a streaming response, which the caller must close. Throws on an error status. */
     public Response open(EngineCall call) throws RuntimeFailure {
-        return open(call, speak(call));
+        return open(call, apiVersionFor(call));
     }
 
     /** Like {@link #open(EngineCall)}, with the API version that a client chose. */
@@ -164,7 +164,7 @@ public final class EngineHttp implements AutoCloseable {
     }
 
     /** Returns the API version to use for this call. */
-    public ApiVersion speak(EngineCall call) throws RuntimeFailure {
+    public ApiVersion apiVersionFor(EngineCall call) throws RuntimeFailure {
         var offer = offer();
         var engine = offer.newest;
         if (engine.compareTo(call.least()) < 0) {

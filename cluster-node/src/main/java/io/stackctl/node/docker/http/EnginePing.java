@@ -35,14 +35,14 @@ public final class EnginePing {
         }
         var connection = followers.open(
                 EngineCall.get("events").with("filters", NO_EVENTS).within(Duration.ZERO));
-        try (var answer = http.open(EngineCall.get("_ping").within(Duration.ZERO))) {
+        try (var response = http.open(EngineCall.get("_ping").within(Duration.ZERO))) {
             var headers = new TreeMap<String, String>(String.CASE_INSENSITIVE_ORDER);
-            answer.getHeaders().forEach((name, values) -> headers.put(String.valueOf(name), values.getFirst()));
+            response.getHeaders().forEach((name, values) -> headers.put(String.valueOf(name), values.getFirst()));
             headers.keySet().removeAll(PASSING);
             known = Optional.of(headers);
-        } catch (RuntimeFailure away) {
+        } catch (RuntimeFailure unreachable) {
             connection.close();
-            throw away;
+            throw unreachable;
         }
         Thread.ofVirtual().name("engine-ping").start(() -> forgetAfter(connection));
         return known.get();

@@ -86,7 +86,7 @@ public final class DockerImages implements EngineImages {
     @Override
     public void load(Archive archive) throws RuntimeFailure, InterruptedException {
         var call = EngineCall.post("images", "load").with("quiet", true);
-        try (var stream = EngineStream.post(http.address(), call.target(http.speak(call)))) {
+        try (var stream = EngineStream.post(http.address(), call.target(http.apiVersionFor(call)))) {
             var broken = Optional.<IOException>empty();
             try {
                 archive.writeTo(chunked(stream));

@@ -83,13 +83,13 @@ public final class Images {
     public static final class Pull {
         private final SharedPull shared;
         private final String reference;
-        private final Duration patience;
+        private final Duration timeout;
         private final long joined = System.nanoTime();
 
-        private Pull(SharedPull shared, String reference, Duration patience) {
+        private Pull(SharedPull shared, String reference, Duration timeout) {
             this.shared = shared;
             this.reference = reference;
-            this.patience = patience;
+            this.timeout = timeout;
         }
 
         /**
@@ -105,9 +105,9 @@ public final class Images {
                 }
                 return true;
             }
-            if (System.nanoTime() - joined >= patience.toNanos()
+            if (System.nanoTime() - joined >= timeout.toNanos()
                     && shared.limitedFor()
-                            .filter(held -> held.compareTo(patience) >= 0)
+                            .filter(held -> held.compareTo(timeout) >= 0)
                             .isPresent()) {
                 throw new RuntimeFailure(
                         RuntimeFailure.Kind.REFUSED,
@@ -204,15 +204,15 @@ public final class Images {
                 Thread.ofVirtual().name("pull-" + wanted.reference()).start(() -> fetch(wanted, stack, started));
                 pull = started;
             }
-            return new Pull(pull, wanted.reference(), patience(task));
+            return new Pull(pull, wanted.reference(), retryPeriod(task));
         }
     }
 
     /** A rejection uses up a restart attempt, which a rate limit must not do to a service that has few. */
-    private Duration patience(TaskAssignment task) {
+    private Duration retryPeriod(TaskAssignment task) {
         var restart = task.spec().restart();
         boolean replaced = restart.condition() != Restart.Condition.NONE && restart.maxAttempts() == 0;
-        return replaced ? limits.patience() : limits.lastPatience();
+        return replaced ? limits.timeout() : limits.lastTimeout();
     }
 
     private void fetch(Wanted wanted, String stack, SharedPull pull) {
@@ -228,10 +228,10 @@ public final class Images {
                 runner.pull(pull, stack, wanted.reference(), wanted.login());
             }
             failure = Optional.empty();
-        } catch (RuntimeFailure wrong) {
+        } catch (RuntimeFailure invalid) {
             failure = wanted.there()
                     ? Optional.empty()
-                    : Optional.of(new RuntimeFailure(wrong.kind(), told(wanted, wrong)));
+                    : Optional.of(new RuntimeFailure(invalid.kind(), describeFailure(wanted, invalid)));
         } catch (InterruptedException _) {
             // The daemon is stopping.
         } finally {
@@ -245,12 +245,12 @@ public final class Images {
         }
     }
 
-    private static String told(Wanted wanted, RuntimeFailure wrong) {
+    private static String describeFailure(Wanted wanted, RuntimeFailure invalid) {
         if (ArchiveConfigs.holdsFiles(wanted.reference())) {
-            return "cannot download the upload of a bound path: " + wrong.text();
+            return "cannot download the upload of a bound path: " + invalid.text();
         }
-        var text = "cannot pull image " + wanted.reference() + ": " + wrong.text();
-        return wrong.kind() == RuntimeFailure.Kind.LOGIN
+        var text = "cannot pull image " + wanted.reference() + ": " + invalid.text();
+        return invalid.kind() == RuntimeFailure.Kind.LOGIN
                 ? text + "; "
                         + RegistryAccess.remedy(
                                 wanted.reference(), wanted.login().isPresent())

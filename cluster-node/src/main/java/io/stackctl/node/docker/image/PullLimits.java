@@ -11,8 +11,8 @@ import java.time.Duration;
  * @param unpack how long the engine may be silent while it unpacks layers, or downloads those of other pulls
  * @param report the minimum interval between progress reports; each is a write to the cluster state
  * @param backoffFirst the pause after a registry first reports a rate limit; it doubles up to {@code backoffLongest}
- * @param patience how long a rate limit holds a task that would be replaced, possibly on a node that has the image
- * @param lastPatience how long it holds a task whose restart policy might not replace it; Docker Hub's window
+ * @param timeout how long a rate limit holds a task that would be replaced, possibly on a node that has the image
+ * @param lastTimeout how long it holds a task whose restart policy might not replace it; Docker Hub's window
  */
 public record PullLimits(
         Duration check,
@@ -22,8 +22,8 @@ public record PullLimits(
         Duration report,
         Duration backoffFirst,
         Duration backoffLongest,
-        Duration patience,
-        Duration lastPatience) {
+        Duration timeout,
+        Duration lastTimeout) {
     public static final PullLimits USUAL = new PullLimits(
             Duration.ofSeconds(1),
             Duration.ofSeconds(3),

@@ -45,7 +45,8 @@ final class RateLimits {
                     ? limits.backoffFirst()
                     : Collections.min(List.of(before.pause().multipliedBy(2), limits.backoffLongest()));
             backoffs.putLast(
-                    account, new Backoff(System.nanoTime() + pause.toNanos(), pause, RegistryAccess.words(failure)));
+                    account,
+                    new Backoff(System.nanoTime() + pause.toNanos(), pause, RegistryAccess.safeMessage(failure)));
         }
         if (backoffs.size() > RegistryLimits.REMEMBERED) {
             backoffs.pollFirstEntry();

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 /** Recognizes registry authentication errors and suggests a remedy. */
 public final class RegistryAccess {
     /** The engine forwards the messages of registries and of its own libraries with arbitrary status codes. */
-    private static final List<String> WORDS = List.of(
+    private static final List<String> AUTHENTICATION_PHRASES = List.of(
             "access denied",
             "access to the resource is denied",
             "no basic auth credentials",
@@ -35,10 +35,10 @@ public final class RegistryAccess {
     private RegistryAccess() {}
 
     /** Reclassifies an authentication error as {@link Kind#LOGIN}. */
-    public static RuntimeFailure told(RuntimeFailure failure) {
+    public static RuntimeFailure classify(RuntimeFailure failure) {
         var text = failure.text().toLowerCase(Locale.ROOT);
-        boolean login =
-                WORDS.stream().anyMatch(text::contains) || DENIED.matcher(text).find();
+        boolean login = AUTHENTICATION_PHRASES.stream().anyMatch(text::contains)
+                || DENIED.matcher(text).find();
         return login && !failure.unreachable() ? new RuntimeFailure(Kind.LOGIN, failure.text()) : failure;
     }
 
@@ -46,14 +46,15 @@ public final class RegistryAccess {
      * Returns the failure's message for use in a sentence: on one line, with credentials redacted, and truncated,
      * because error responses can be pages long.
      */
-    public static String words(RuntimeFailure failure) {
+    public static String safeMessage(RuntimeFailure failure) {
         var line = new StringBuilder();
         failure.text()
                 .codePoints()
                 .map(code -> Character.isISOControl(code) || Character.getType(code) == Character.FORMAT ? ' ' : code)
                 .forEach(line::appendCodePoint);
         var clean = CREDENTIALS.matcher(line).replaceAll("$1$2***");
-        return Strings.atMost(clean.strip().replaceAll(" {2,}", " ").replaceFirst("\\.$", ""), RegistryLimits.WORDS);
+        return Strings.atMost(
+                clean.strip().replaceAll(" {2,}", " ").replaceFirst("\\.$", ""), RegistryLimits.MESSAGE_LENGTH);
     }
 
     /** Returns the remedy for the user. {@code known} means that credentials were sent and rejected. */

@@ -84,8 +84,8 @@ final class EngineLogChunkReader {
         return Optional.of(piece);
     }
 
-    private static RuntimeFailure ofEngine(byte[] words) {
-        int length = Math.min(words.length, EngineLimits.ERROR_BYTES);
-        return new RuntimeFailure(Kind.BROKEN, new String(words, 0, length, StandardCharsets.UTF_8).strip());
+    private static RuntimeFailure ofEngine(byte[] bytes) {
+        int length = Math.min(bytes.length, EngineLimits.ERROR_BYTES);
+        return new RuntimeFailure(Kind.BROKEN, new String(bytes, 0, length, StandardCharsets.UTF_8).strip());
     }
 }

@@ -23,7 +23,7 @@ final class LogLines {
 
     private static final class Unfinished {
         private final ByteArrayOutputStream text = new ByteArrayOutputStream();
-        private boolean begun;
+        private boolean started;
         private long nanos;
     }
 
@@ -34,14 +34,14 @@ final class LogLines {
 
     void add(EngineLogChunk piece) {
         var line = piece.stderr() ? stderr : stdout;
-        if (line.begun && line.text.size() + piece.text().size() > longest) {
+        if (line.started && line.text.size() + piece.text().size() > longest) {
             line.text.writeBytes(CUT.getBytes(StandardCharsets.UTF_8));
             finish(line);
-        } else if (!line.begun) {
+        } else if (!line.started) {
             latest = piece.nanos().orElse(latest);
             line.nanos = latest;
         }
-        line.begun = true;
+        line.started = true;
         line.text.writeBytes(piece.text().toArray());
         if (piece.ends()) {
             finish(line);
@@ -56,12 +56,12 @@ final class LogLines {
         }
         whole.add(new LogFrame(line.nanos, line.equals(stderr), Bytes.of(Arrays.copyOf(text, end))));
         line.text.reset();
-        line.begun = false;
+        line.started = false;
     }
 
     /** Signals the end of the input, and flushes incomplete lines. */
     void end() {
-        List.of(stdout, stderr).stream().filter(line -> line.begun).forEach(this::finish);
+        List.of(stdout, stderr).stream().filter(line -> line.started).forEach(this::finish);
     }
 
     /** Returns the next complete line. */

@@ -6,11 +6,11 @@ import java.nio.file.Path;
 /** Mounts an in-memory file system, whose contents never reach a disk. */
 public interface MemoryMount {
     /** Returns whether an in-memory file system is mounted exactly at this directory. */
-    boolean mounted(Path folder) throws IOException;
+    boolean mounted(Path directory) throws IOException;
 
     /** Mounts a file system at an existing directory, accessible only to root. */
-    void mount(Path folder) throws IOException;
+    void mount(Path directory) throws IOException;
 
     /** Unmounts the file system and discards its contents. */
-    void unmount(Path folder) throws IOException;
+    void unmount(Path directory) throws IOException;
 }

@@ -12,9 +12,9 @@ final class MountCommand {
 
     /** Runs a command and throws its error output if it fails. */
     static void require(String... command) throws IOException {
-        var complaint = run(command);
-        if (!complaint.isEmpty()) {
-            throw new IOException(String.join(" ", command) + " failed: " + complaint);
+        var problem = run(command);
+        if (!problem.isEmpty()) {
+            throw new IOException(String.join(" ", command) + " failed: " + problem);
         }
     }
 

@@ -49,17 +49,17 @@ public final class SecretFiles {
     /**
      * Opens the store at a directory, and mounts a tmpfs there unless one exists. Any other file system is rejected.
      */
-    public static SecretFiles at(Path folder, MemoryMount mount) throws IOException {
-        Files.createDirectories(folder);
-        if (!mount.mounted(folder)) {
-            mount.mount(folder);
+    public static SecretFiles at(Path directory, MemoryMount mount) throws IOException {
+        Files.createDirectories(directory);
+        if (!mount.mounted(directory)) {
+            mount.mount(directory);
         }
-        if (!mount.mounted(folder)) {
+        if (!mount.mounted(directory)) {
             throw new IOException(
-                    folder + " is not a dedicated tmpfs, so secrets stored there could be written to disk");
+                    directory + " is not a dedicated tmpfs, so secrets stored there could be written to disk");
         }
-        Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
-        return new SecretFiles(folder, mount);
+        Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
+        return new SecretFiles(directory, mount);
     }
 
     /** Supplies file contents. */
@@ -113,16 +113,16 @@ public final class SecretFiles {
             Source contents,
             StoredArchive.Layers layers)
             throws IOException, RuntimeFailure {
-        var folder = root.resolve(task);
+        var directory = root.resolve(task);
         var binds = new ArrayList<FileBind>();
         Files.createDirectories(
-                folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+                directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         for (int i = 0; i < files.size(); i++) {
             var file = files.get(i);
             if (ArchiveConfigs.isSynced(file.reference())) {
                 continue;
             }
-            var place = folder.resolve(Integer.toString(i));
+            var place = directory.resolve(Integer.toString(i));
             boolean archive = ArchiveConfigs.isArchive(file.reference());
             var path = archive ? UnpackedArchives.content(place) : place;
             if (!Files.exists(path)) {
@@ -135,7 +135,7 @@ public final class SecretFiles {
             binds.add(new FileBind(path, target(file), !(archive && ArchiveConfigs.isWritable(file.reference()))));
         }
         if (resolvConf.isPresent()) {
-            var path = folder.resolve("resolv.conf");
+            var path = directory.resolve("resolv.conf");
             if (!Files.exists(path)) {
                 write(
                         path,
@@ -256,8 +256,8 @@ public final class SecretFiles {
 
     /** Deletes a task's files. Call only after removing its container, which mounts them. */
     public void remove(String task) throws RuntimeFailure {
-        var folder = root.resolve(task);
-        try (var files = Files.list(folder)) {
+        var directory = root.resolve(task);
+        try (var files = Files.list(directory)) {
             for (var file : files.toList()) {
                 if (Files.isDirectory(file)) {
                     archives.remove(file);
@@ -265,7 +265,7 @@ public final class SecretFiles {
                     Files.deleteIfExists(file);
                 }
             }
-            Files.deleteIfExists(folder);
+            Files.deleteIfExists(directory);
         } catch (NoSuchFileException _) {
             // The task has no files.
         } catch (IOException failure) {
@@ -275,9 +275,9 @@ public final class SecretFiles {
 
     /** Returns the IDs of the tasks that have files. */
     public SortedSet<String> tasks() throws IOException {
-        try (var folders = Files.list(root)) {
+        try (var directories = Files.list(root)) {
             var tasks = new TreeSet<String>();
-            folders.forEach(folder -> tasks.add(folder.getFileName().toString()));
+            directories.forEach(directory -> tasks.add(directory.getFileName().toString()));
             return tasks;
         }
     }

@@ -15,8 +15,8 @@ public final class TmpfsMount implements MemoryMount {
     private static final Path MOUNTS = Path.of("/proc/self/mounts");
 
     @Override
-    public boolean mounted(Path folder) throws IOException {
-        return mountPoints("tmpfs"::equals).contains(folder.toRealPath().toString());
+    public boolean mounted(Path directory) throws IOException {
+        return mountPoints("tmpfs"::equals).contains(directory.toRealPath().toString());
     }
 
     /** The mount points of the given file system types, in the order of mounting. */
@@ -38,32 +38,33 @@ public final class TmpfsMount implements MemoryMount {
      * entrypoint scripts.
      */
     @Override
-    public void mount(Path folder) throws IOException {
+    public void mount(Path directory) throws IOException {
         var options = "mode=0700,nosuid,nodev,size=" + EngineLimits.SECRET_FILES_BYTES;
-        var first = MountCommand.run("mount", "-t", "tmpfs", "-o", options + ",noswap", "stackctl", folder.toString());
+        var first =
+                MountCommand.run("mount", "-t", "tmpfs", "-o", options + ",noswap", "stackctl", directory.toString());
         if (first.isEmpty()) {
             return;
         }
-        var second = MountCommand.run("mount", "-t", "tmpfs", "-o", options, "stackctl", folder.toString());
+        var second = MountCommand.run("mount", "-t", "tmpfs", "-o", options, "stackctl", directory.toString());
         if (!second.isEmpty()) {
-            throw new IOException("cannot mount a tmpfs at " + folder + ": " + second);
+            throw new IOException("cannot mount a tmpfs at " + directory + ": " + second);
         }
     }
 
     @Override
-    public void unmount(Path folder) throws IOException {
+    public void unmount(Path directory) throws IOException {
         // Unpacked archives and subpaths of volumes are mounted within the tmpfs of the secrets. A failure here shows
         // as a busy parent.
-        var inside = (Files.exists(folder) ? folder.toRealPath() : folder) + "/";
+        var inside = (Files.exists(directory) ? directory.toRealPath() : directory) + "/";
         for (var nested : mountPoints(_ -> true).reversed()) {
             if (nested.startsWith(inside)) {
                 var _ = MountCommand.run("umount", "-l", nested);
             }
         }
-        var complaint = MountCommand.run("umount", folder.toString());
+        var problem = MountCommand.run("umount", directory.toString());
         // The kernel also lists mounts that a later mount hides, which cannot be reached.
-        if (!complaint.isEmpty() && !complaint.endsWith(NOT_THERE)) {
-            throw new IOException("cannot unmount " + folder + ": " + complaint);
+        if (!problem.isEmpty() && !problem.endsWith(NOT_THERE)) {
+            throw new IOException("cannot unmount " + directory + ": " + problem);
         }
     }
 
@@ -73,10 +74,10 @@ public final class TmpfsMount implements MemoryMount {
     }
 
     /** Unmounts lazily. The memory is freed when the last process stops using it. */
-    public void detach(Path folder) throws IOException {
-        var complaint = MountCommand.run("umount", "-l", folder.toString());
-        if (!complaint.isEmpty()) {
-            throw new IOException("cannot unmount " + folder + ": " + complaint);
+    public void detach(Path directory) throws IOException {
+        var problem = MountCommand.run("umount", "-l", directory.toString());
+        if (!problem.isEmpty()) {
+            throw new IOException("cannot unmount " + directory + ": " + problem);
         }
     }
 }

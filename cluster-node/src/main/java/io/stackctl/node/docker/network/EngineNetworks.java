@@ -79,12 +79,12 @@ public final class EngineNetworks {
             refuseUsed(network);
         }
         try {
-            make(network);
+            create(network);
         } catch (RuntimeFailure failure) {
             if (network.ipv6().isEmpty()) {
                 throw failure;
             }
-            make(network.withoutIpv6());
+            create(network.withoutIpv6());
             ipv6.refuse(network, failure.text());
             LOG.warn(
                     "containers on this node get no IPv6 address on network {}: {}",
@@ -119,11 +119,11 @@ public final class EngineNetworks {
         return http.call(EngineCall.get("networks").with("filters", filters.toString()));
     }
 
-    private void make(NetworkAssignment network) throws RuntimeFailure {
+    private void create(NetworkAssignment network) throws RuntimeFailure {
         var id = network.id().value();
         var name = GatewayRank.wantedName(network);
         try {
-            make(network, name);
+            create(network, name);
         } catch (RuntimeFailure failure) {
             if (failure.kind() != Kind.CONFLICT || name.equals(id)) {
                 throw failure;
@@ -132,11 +132,11 @@ public final class EngineNetworks {
                     "only tasks can attach to network {} on this node: the local Docker Engine already has "
                             + "another network with that name",
                     name);
-            make(network, id);
+            create(network, id);
         }
     }
 
-    private void make(NetworkAssignment network, String name) throws RuntimeFailure {
+    private void create(NetworkAssignment network, String name) throws RuntimeFailure {
         if (network.ipv6().isPresent()) {
             new RouterAdvertisements(Path.of("/")).keep();
         }

@@ -17,17 +17,17 @@ import tools.jackson.databind.node.MissingNode;
 /**
  * A running dockerd process, used to read settings that its API does not expose.
  *
- * @param folder its directory in {@code /proc}
+ * @param directory its directory in {@code /proc}
  * @param file its parsed daemon.json
  */
-public record EngineProcess(Path folder, List<String> arguments, JsonNode file) {
+public record EngineProcess(Path directory, List<String> arguments, JsonNode file) {
     /**
      * Finds the process by its data root, because containers may also run engines and the socket may belong to systemd.
      */
     public static Optional<EngineProcess> find(Path processes, String dataRoot) {
         try (var all = Files.list(processes)) {
             return all.filter(EngineProcess::isEngine)
-                    .flatMap(folder -> read(folder).stream())
+                    .flatMap(directory -> read(directory).stream())
                     .filter(engine -> engine.keeps(dataRoot))
                     .findFirst();
         } catch (IOException | UncheckedIOException unreadable) {
@@ -35,20 +35,21 @@ public record EngineProcess(Path folder, List<String> arguments, JsonNode file) 
         }
     }
 
-    private static boolean isEngine(Path folder) {
+    private static boolean isEngine(Path directory) {
         try {
-            return Files.readString(folder.resolve("comm")).startsWith("dockerd");
+            return Files.readString(directory.resolve("comm")).startsWith("dockerd");
         } catch (IOException gone) {
             return false;
         }
     }
 
-    private static Optional<EngineProcess> read(Path folder) {
+    private static Optional<EngineProcess> read(Path directory) {
         try {
-            var arguments = List.of(Files.readString(folder.resolve("cmdline")).split("\0", -1));
+            var arguments =
+                    List.of(Files.readString(directory.resolve("cmdline")).split("\0", -1));
             var named = flag(arguments, "--config-file");
-            var file = inside(folder, named.isEmpty() ? "/etc/docker/daemon.json" : named.getLast());
-            return Optional.of(new EngineProcess(folder, arguments, json(file)));
+            var file = inside(directory, named.isEmpty() ? "/etc/docker/daemon.json" : named.getLast());
+            return Optional.of(new EngineProcess(directory, arguments, json(file)));
         } catch (IOException | InvalidPathException unreadable) {
             return Optional.empty();
         }
@@ -65,24 +66,24 @@ public record EngineProcess(Path folder, List<String> arguments, JsonNode file) 
     }
 
     /** Resolves a path as the process sees it. */
-    private static Path inside(Path folder, String path) {
-        return folder.resolve((path.startsWith("/") ? "root" : "cwd/") + path);
+    private static Path inside(Path directory, String path) {
+        return directory.resolve((path.startsWith("/") ? "root" : "cwd/") + path);
     }
 
     private boolean keeps(String dataRoot) {
         var named = setting("--data-root", "data-root");
         // With userns-remap, the engine reports a subdirectory of the configured data root.
-        var told = dataRoot.replaceFirst("/\\d+\\.\\d+$", "");
+        var message = dataRoot.replaceFirst("/\\d+\\.\\d+$", "");
         try {
             return Files.isSameFile(
-                    inside(folder, named.isEmpty() ? "/var/lib/docker" : named.getLast()), Path.of(told));
+                    inside(directory, named.isEmpty() ? "/var/lib/docker" : named.getLast()), Path.of(message));
         } catch (IOException | InvalidPathException another) {
             return false;
         }
     }
 
     public boolean runs() {
-        return isEngine(folder);
+        return isEngine(directory);
     }
 
     /** Whether the engine installs its usual firewall rules, including NAT for new networks. */
@@ -124,6 +125,6 @@ public record EngineProcess(Path folder, List<String> arguments, JsonNode file) 
     /** Omits the settings, which may contain a proxy password. */
     @Override
     public String toString() {
-        return "EngineProcess[" + folder + "]";
+        return "EngineProcess[" + directory + "]";
     }
 }

@@ -21,7 +21,7 @@ public final class EngineResolver {
     }
 
     /** Reads the settings once per engine process, as the engine does. {@code info} is its {@code /info} response. */
-    public synchronized void look(JsonNode info) {
+    public synchronized void refresh(JsonNode info) {
         var dataRoot = info.path("DockerRootDir").asString("");
         if (dataRoot.isEmpty() || process.filter(EngineProcess::runs).isPresent()) {
             return;

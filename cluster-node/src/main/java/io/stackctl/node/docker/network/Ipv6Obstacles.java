@@ -39,12 +39,12 @@ final class Ipv6Obstacles {
         return network.ipv6().isPresent()
                         && (network.tunnel().isEmpty()
                                 || refused.containsKey(network.id().value())
-                                || ofMachine().isPresent())
+                                || ofHost().isPresent())
                 ? network.withoutIpv6()
                 : network;
     }
 
-    private Optional<String> ofMachine() {
+    private Optional<String> ofHost() {
         try {
             return Files.readString(switchedOff).strip().equals("0")
                     ? Optional.empty()
@@ -54,8 +54,8 @@ final class Ipv6Obstacles {
         }
     }
 
-    void refuse(NetworkAssignment network, String words) {
-        refused.put(network.id().value(), words);
+    void refuse(NetworkAssignment network, String text) {
+        refused.put(network.id().value(), text);
     }
 
     /** {@code has} is whether the existing network has the IPv6 subnet that it should have. */
@@ -74,18 +74,13 @@ final class Ipv6Obstacles {
 
     /** Returns whether containers can get IPv6 addresses on this network, if it has an IPv6 subnet. */
     boolean allow(String network) {
-        return !refused.containsKey(network)
-                && !older.containsKey(network)
-                && ofMachine().isEmpty();
+        return !refused.containsKey(network) && !older.containsKey(network) && ofHost().isEmpty();
     }
 
     /** Returns the problem to fix first, if any. */
     Optional<String> first() {
-        return ofMachine()
-                .or(() -> new TreeMap<>(refused)
-                        .values().stream()
-                                .findFirst()
-                                .map(words -> "the Docker Engine rejects IPv6 networks: " + words))
+        return ofHost().or(() -> new TreeMap<>(refused)
+                        .values().stream().findFirst().map(text -> "the Docker Engine rejects IPv6 networks: " + text))
                 .or(
                         () -> new TreeMap<>(older)
                                 .values().stream()

@@ -23,7 +23,7 @@ final class RouterAdvertisements {
     private static final int HEX = 16;
 
     /** The kernel's flags for a default route learned from a router advertisement. */
-    private static final int TOLD = 0x0005_0000;
+    private static final int ADVERTISED_ROUTE_FLAGS = 0x0005_0000;
 
     private static final String TAKEN = "1";
     private static final String TAKEN_BY_ROUTERS = "2";
@@ -57,7 +57,8 @@ final class RouterAdvertisements {
                     .map(line -> line.strip().split("\\s+", -1))
                     .filter(columns -> columns.length > INTERFACE
                             && columns[PREFIX].equals("00")
-                            && (Integer.parseUnsignedInt(columns[FLAGS], HEX) & TOLD) == TOLD)
+                            && (Integer.parseUnsignedInt(columns[FLAGS], HEX) & ADVERTISED_ROUTE_FLAGS)
+                                    == ADVERTISED_ROUTE_FLAGS)
                     .map(columns -> columns[INTERFACE])
                     .distinct()
                     .toList();

@@ -48,9 +48,9 @@ public final class ExistingVolumes {
                 .properties()
                 .forEach(
                         option -> options.put(option.getKey(), option.getValue().asString("")));
-        var made = new MountSpec.Driver(plain(there.path("Driver").asString("")), options);
-        var said = wanted.maker();
-        var differences = new MountSpec.Driver(plain(said.name()), said.options()).differences(made);
+        var actual = new MountSpec.Driver(plain(there.path("Driver").asString("")), options);
+        var declared = wanted.maker();
+        var differences = new MountSpec.Driver(plain(declared.name()), declared.options()).differences(actual);
         return differences.isEmpty()
                 ? Optional.empty()
                 : Optional.of("volume " + wanted.name().orElseThrow()

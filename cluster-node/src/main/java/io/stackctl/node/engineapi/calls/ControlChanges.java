@@ -31,7 +31,7 @@ import io.stackctl.wire.proto.RemoveContentsReply;
 import io.stackctl.wire.proto.RemoveContentsRequest;
 import io.stackctl.wire.proto.RemoveNodeRequest;
 import io.stackctl.wire.proto.RollbackServiceRequest;
-import io.stackctl.wire.proto.ServiceConductMessage;
+import io.stackctl.wire.proto.ServiceOptionsMessage;
 import io.stackctl.wire.proto.UpdateNodeReply;
 import io.stackctl.wire.proto.UpdateNodeRequest;
 import io.stackctl.wire.proto.UpdateServiceRequest;
@@ -103,11 +103,11 @@ public final class ControlChanges implements Changes {
     }
 
     /** Docker clients resolve the image digest themselves. As in Docker, a service that fits no node stays pending. */
-    private static ServiceConductMessage conduct(ServiceSpec spec, Optional<String> login) {
-        var conduct = ServiceConductMessage.newBuilder().setAllowPending(true);
-        login.ifPresent(given -> conduct.addRegistryAuth(
+    private static ServiceOptionsMessage options(ServiceSpec spec, Optional<String> login) {
+        var options = ServiceOptionsMessage.newBuilder().setAllowPending(true);
+        login.ifPresent(given -> options.addRegistryAuth(
                 Pairs.message(ImageRegistry.of(spec.container().image()), given)));
-        return conduct.build();
+        return options.build();
     }
 
     @Override
@@ -117,7 +117,7 @@ public final class ControlChanges implements Changes {
                 .setRequestId(request())
                 .setPartOfStack(stack.orElse(""))
                 .setSpec(SpecCodec.toMessage(spec))
-                .setConduct(conduct(spec, login))
+                .setOptions(options(spec, login))
                 .build();
         return call(control -> control.createService(request), Refusals::ofSpec).getId();
     }
@@ -132,7 +132,7 @@ public final class ControlChanges implements Changes {
                 .setServiceId(id)
                 .setVersion(version)
                 .setSpec(SpecCodec.toMessage(spec))
-                .setConduct(conduct(spec, login).toBuilder().setStart(start).setRecordUnchanged(stack.isEmpty()))
+                .setOptions(options(spec, login).toBuilder().setStart(start).setRecordUnchanged(stack.isEmpty()))
                 .build();
         return call(control -> control.updateService(request), Refusals::ofSpec).getWarningsList();
     }

@@ -29,7 +29,7 @@ public final class ControlCluster implements Cluster {
     private static final String NO_LEADER =
             "rpc error: code = Unknown desc = The swarm does not have a leader. It's possible that too few managers are online."
                     + " Make sure more than half of the managers are online.";
-    private static final int ANSWER_SECONDS = 10;
+    private static final int RESPONSE_SECONDS = 10;
 
     private final DaemonState daemon;
     private final Channel control;
@@ -76,7 +76,7 @@ public final class ControlCluster implements Cluster {
     public Managers managers() throws ApiException {
         try {
             var nodes = ControlGrpc.newBlockingStub(control)
-                    .withDeadlineAfter(ANSWER_SECONDS, TimeUnit.SECONDS)
+                    .withDeadlineAfter(RESPONSE_SECONDS, TimeUnit.SECONDS)
                     .listNodes(ListNodesRequest.getDefaultInstance());
             return new Managers(nodes.getLeader(), nodes.getSilentList());
         } catch (StatusRuntimeException refused) {

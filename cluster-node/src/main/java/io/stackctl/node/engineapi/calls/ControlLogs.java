@@ -24,18 +24,18 @@ public final class ControlLogs implements Logs {
     }
 
     @Override
-    public Optional<String> read(LogRequestOptions wish, Reader reader)
+    public Optional<String> read(LogRequestOptions wanted, Reader reader)
             throws ApiException, IOException, InterruptedException {
         var options = LogOptions.newBuilder()
-                .setFollow(wish.follow())
-                .setStdout(wish.stdout())
-                .setStderr(wish.stderr())
-                .setTail(wish.tail().orElse(LogMarks.ALL));
-        wish.since().ifPresent(since -> options.setSince(Nanos.of(since)));
+                .setFollow(wanted.follow())
+                .setStdout(wanted.stdout())
+                .setStderr(wanted.stderr())
+                .setTail(wanted.tail().orElse(LogMarks.ALL));
+        wanted.since().ifPresent(since -> options.setSince(Nanos.of(since)));
         var missing = new ArrayList<String>();
         var call = ControlGrpc.newBlockingV2Stub(daemon)
                 .logs(LogsRequest.newBuilder()
-                        .addTargets(wish.target())
+                        .addTargets(wanted.target())
                         .setOptions(options)
                         .build());
         try {

@@ -33,7 +33,7 @@ public final class ControlSwarm implements SwarmChanges {
         return ControlGrpc.newBlockingStub(daemon).withDeadlineAfter(LIMIT.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    private static <R> R answer(Supplier<R> call) throws ApiException {
+    private static <R> R call(Supplier<R> call) throws ApiException {
         try {
             return call.get();
         } catch (StatusRuntimeException refused) {
@@ -52,7 +52,7 @@ public final class ControlSwarm implements SwarmChanges {
                 .setRole(NodeCodec.toMessage(role))
                 .setRotate(rotate)
                 .build();
-        return answer(() -> control().joinToken(request)).getToken();
+        return call(() -> control().joinToken(request)).getToken();
     }
 
     @Override
@@ -61,7 +61,7 @@ public final class ControlSwarm implements SwarmChanges {
                 .setRequestId(request())
                 .setRotate(rotate)
                 .build();
-        return answer(() -> control().unlockKey(request)).getUnlockKey();
+        return call(() -> control().unlockKey(request)).getUnlockKey();
     }
 
     @Override
@@ -71,13 +71,13 @@ public final class ControlSwarm implements SwarmChanges {
         settings.nodeDownAfter().map(Duration::toMillis).ifPresent(request::setNodeDownAfterMillis);
         settings.certificateLife().map(Duration::toSeconds).ifPresent(request::setCertificateLifeSeconds);
         settings.autolock().ifPresent(request::setAutolock);
-        var _ = answer(() -> control().updateCluster(request.build()));
+        var _ = call(() -> control().updateCluster(request.build()));
     }
 
     @Override
     public void rotateRoot() throws ApiException {
         var request = RotateRootRequest.newBuilder().setRequestId(request()).build();
-        var _ = answer(() -> control().rotateRoot(request));
+        var _ = call(() -> control().rotateRoot(request));
     }
 
     @Override

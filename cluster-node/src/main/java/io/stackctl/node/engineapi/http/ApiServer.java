@@ -75,7 +75,7 @@ public final class ApiServer implements AutoCloseable {
     private static boolean hasListener(Path socket) {
         try (var _ = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
             return true;
-        } catch (IOException nobody) {
+        } catch (IOException notListening) {
             return false;
         }
     }

@@ -145,11 +145,11 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
 
     /** Sends an error response and closes the connection. */
     void refuse(int status, String sentence) {
-        var answer = ApiErrorResponse.of(status, sentence);
-        var body = answer.body().getBytes(StandardCharsets.UTF_8);
+        var reply = ApiErrorResponse.of(status, sentence);
+        var body = reply.body().getBytes(StandardCharsets.UTF_8);
         var response = new DefaultFullHttpResponse(
                 HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(status), Unpooled.wrappedBuffer(body));
-        answer.headers().forEach(response.headers()::set);
+        reply.headers().forEach(response.headers()::set);
         response.headers().set(HttpHeaderNames.CONTENT_LENGTH, body.length);
         response.headers().set(HttpHeaderNames.CONNECTION, "close");
         channel.writeAndFlush(response).addListener(_ -> finished(false));

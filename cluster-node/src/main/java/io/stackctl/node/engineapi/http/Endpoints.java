@@ -6,7 +6,7 @@ import java.util.Optional;
 public interface Endpoints {
     /** Handles one request, on a thread that may block. */
     interface Endpoint {
-        ApiResponse answer(ApiRequest request) throws InterruptedException;
+        ApiResponse handle(ApiRequest request) throws InterruptedException;
     }
 
     /** Finds the endpoint for a request. If empty, the request is streamed to the engine as it arrives. */

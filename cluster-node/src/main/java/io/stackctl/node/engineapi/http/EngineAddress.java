@@ -24,13 +24,13 @@ public record EngineAddress(String text) {
         }
         var own = Path.of(text.substring(UNIX.length())).toAbsolutePath();
         var other = socket.toAbsolutePath();
-        var folder = own.getParent();
-        var otherFolder = other.getParent();
-        return folder != null
-                && otherFolder != null
+        var directory = own.getParent();
+        var otherDirectory = other.getParent();
+        return directory != null
+                && otherDirectory != null
                 && Objects.equals(own.getFileName(), other.getFileName())
-                && Files.isDirectory(folder)
-                && Files.isSameFile(folder, otherFolder);
+                && Files.isDirectory(directory)
+                && Files.isSameFile(directory, otherDirectory);
     }
 
     SocketAddress socket() {

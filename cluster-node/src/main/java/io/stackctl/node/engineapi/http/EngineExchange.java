@@ -39,9 +39,9 @@ final class EngineExchange extends ChannelInboundHandlerAdapter implements Excha
     private Optional<DuplexChannel> engine = Optional.empty();
     private boolean sent;
     /** Whether the engine has stopped reading the request. It may still have responded. */
-    private boolean deaf;
+    private boolean inputClosed;
 
-    private boolean answering;
+    private boolean responding;
     /** Whether the last response was informational (1xx), so that another response follows. */
     private boolean informational;
 
@@ -115,13 +115,13 @@ final class EngineExchange extends ChannelInboundHandlerAdapter implements Excha
     @Override
     public void take(HttpContent piece) {
         boolean last = piece instanceof LastHttpContent;
-        if (deaf || engine.isEmpty()) {
+        if (inputClosed || engine.isEmpty()) {
             piece.release();
             readOn(last);
             return;
         }
         engine.get().writeAndFlush(piece).addListener(written -> {
-            deaf |= !written.isSuccess();
+            inputClosed |= !written.isSuccess();
             sent |= last;
             readOn(last);
             if (last && client.isInputEnded()) {
@@ -159,7 +159,7 @@ final class EngineExchange extends ChannelInboundHandlerAdapter implements Excha
         if (over) {
             ReferenceCountUtil.release(message);
         } else if (message instanceof HttpResponse response) {
-            answer(response);
+            onResponse(response);
         } else if (message instanceof HttpContent piece) {
             pass(piece);
         } else {
@@ -167,12 +167,12 @@ final class EngineExchange extends ChannelInboundHandlerAdapter implements Excha
         }
     }
 
-    private void answer(HttpResponse response) {
+    private void onResponse(HttpResponse response) {
         if (response.decoderResult().isFailure()) {
             lose(response.decoderResult().cause());
             return;
         }
-        answering = true;
+        responding = true;
         int status = response.status().code();
         informational = response.status().codeClass() == HttpStatusClass.INFORMATIONAL && status != 101;
         if (status == 101 || isStream(response)) {
@@ -247,7 +247,7 @@ final class EngineExchange extends ChannelInboundHandlerAdapter implements Excha
             return;
         }
         gone();
-        if (answering) {
+        if (responding) {
             var _ = client.channel().close();
         } else {
             client.refuse(

@@ -31,7 +31,7 @@ final class LocalExchange implements Exchange {
     private final ApiPath path;
     private final Endpoints.Endpoint endpoint;
     private final ByteArrayOutputStream body = new ByteArrayOutputStream();
-    private Optional<Thread> answering = Optional.empty();
+    private Optional<Thread> responder = Optional.empty();
     private volatile boolean flowing;
 
     LocalExchange(ClientConnection client, HttpRequest request, ApiPath path, Endpoints.Endpoint endpoint) {
@@ -60,15 +60,15 @@ final class LocalExchange implements Exchange {
         }
         body.writeBytes(bytes);
         if (piece instanceof LastHttpContent) {
-            answering = Optional.of(Thread.ofVirtual()
+            responder = Optional.of(Thread.ofVirtual()
                     .name("docker-api")
-                    .start(() -> Principal.named(Context.ROOT, client.caller()).run(this::answer)));
+                    .start(() -> Principal.named(Context.ROOT, client.caller()).run(this::respond)));
         } else {
             client.channel().read();
         }
     }
 
-    private void answer() {
+    private void respond() {
         try {
             var whole = new ApiRequest(
                     request.method().name(),
@@ -77,7 +77,7 @@ final class LocalExchange implements Exchange {
                     request.headers(),
                     Bytes.of(body.toByteArray()),
                     client.isRemote());
-            switch (endpoint.answer(whole)) {
+            switch (endpoint.handle(whole)) {
                 case ApiResponse.Whole done -> write(done);
                 case ApiResponse.Flow flow -> write(flow);
                 case ApiResponse.OfEngine(var other, var target) ->
@@ -102,30 +102,30 @@ final class LocalExchange implements Exchange {
         client.passWhole(request, Bytes.of(text));
     }
 
-    private void write(ApiResponse.Whole answer) {
-        var text = answer.body().getBytes(StandardCharsets.UTF_8);
+    private void write(ApiResponse.Whole reply) {
+        var text = reply.body().getBytes(StandardCharsets.UTF_8);
         var response = new DefaultFullHttpResponse(
                 HttpVersion.HTTP_1_1,
-                HttpResponseStatus.valueOf(answer.status()),
+                HttpResponseStatus.valueOf(reply.status()),
                 request.method().equals(HttpMethod.HEAD) ? Unpooled.EMPTY_BUFFER : Unpooled.wrappedBuffer(text));
-        answer.headers().forEach(response.headers()::set);
-        if (answer.status() != 204) {
+        reply.headers().forEach(response.headers()::set);
+        if (reply.status() != 204) {
             response.headers().set(HttpHeaderNames.CONTENT_LENGTH, text.length);
         }
         end(client.channel().writeAndFlush(response));
     }
 
     /** Sends the headers immediately, because clients wait for them before they report that they are following. */
-    private void write(ApiResponse.Flow answer) throws IOException, InterruptedException {
-        var head = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(answer.status()));
-        answer.headers().forEach(head.headers()::set);
+    private void write(ApiResponse.Flow response) throws IOException, InterruptedException {
+        var head = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(response.status()));
+        response.headers().forEach(head.headers()::set);
         HttpUtil.setTransferEncodingChunked(head, true);
         flowing = true;
         if (client.isInputEnded()) {
             throw new IOException("the client disconnected");
         }
         written(client.channel().writeAndFlush(head));
-        answer.source()
+        response.source()
                 .writeTo(piece ->
                         written(client.channel().writeAndFlush(new DefaultHttpContent(Unpooled.wrappedBuffer(piece)))));
         end(client.channel().writeAndFlush(LastHttpContent.EMPTY_LAST_CONTENT));
@@ -158,6 +158,6 @@ final class LocalExchange implements Exchange {
 
     @Override
     public void gone() {
-        answering.ifPresent(Thread::interrupt);
+        responder.ifPresent(Thread::interrupt);
     }
 }

@@ -19,8 +19,8 @@ public final class ApiException extends Exception {
      * Converts a spec error into Docker's form. JSON decoding errors have no prefix. Validation errors have the gRPC
      * prefix, and Docker reports an unparsable constraint as an internal error.
      */
-    static ApiException of(SpecException wrong) {
-        var sentence = String.valueOf(wrong.getMessage());
+    static ApiException of(SpecException invalid) {
+        var sentence = String.valueOf(invalid.getMessage());
         if (sentence.startsWith("invalid JSON: ") || sentence.startsWith("mismatched ")) {
             return invalid(sentence);
         }
@@ -46,7 +46,7 @@ public final class ApiException extends Exception {
         return status == 404;
     }
 
-    ApiResponse answer() {
+    ApiResponse toResponse() {
         return ApiErrorResponse.of(status, String.valueOf(getMessage()));
     }
 }

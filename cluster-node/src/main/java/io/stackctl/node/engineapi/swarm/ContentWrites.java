@@ -75,15 +75,15 @@ final class ContentWrites implements SwarmEndpoints.Group {
                     data(body.text("Data")),
                     body.part("Templating").given("Name"));
             return Bodies.of(201, new Fields().text("ID", id).value());
-        } catch (SpecException wrong) {
-            throw ApiException.of(wrong);
+        } catch (SpecException invalid) {
+            throw ApiException.of(invalid);
         }
     }
 
     private static Bytes data(String encoded) throws ApiException {
         try {
             return Bytes.of(Base64.getDecoder().decode(encoded));
-        } catch (IllegalArgumentException wrong) {
+        } catch (IllegalArgumentException invalid) {
             throw ApiException.invalid("invalid JSON: Data is not valid base64");
         }
     }
@@ -105,8 +105,8 @@ final class ContentWrites implements SwarmEndpoints.Group {
                         "rpc error: code = InvalidArgument desc = only updates to Labels are allowed");
             }
             labels = body.pairs("Labels");
-        } catch (SpecException wrong) {
-            throw ApiException.of(wrong);
+        } catch (SpecException invalid) {
+            throw ApiException.of(invalid);
         }
         if (!labels.equals(content.labels())) {
             changes.labelContent(kind, content.id(), labels);

@@ -30,10 +30,10 @@ final class EventCalls implements SwarmEndpoints.Group {
 
     @Override
     public Optional<Call> find(String method, List<String> path) {
-        return method.equals("GET") && path.equals(List.of("events")) ? Optional.of(this::answer) : Optional.empty();
+        return method.equals("GET") && path.equals(List.of("events")) ? Optional.of(this::handle) : Optional.empty();
     }
 
-    private ApiResponse answer(ApiRequest request) throws ApiException, InterruptedException {
+    private ApiResponse handle(ApiRequest request) throws ApiException, InterruptedException {
         if (cluster.self().state() != LocalNode.State.ACTIVE) {
             return ApiResponse.OfEngine.AS_IT_IS;
         }

@@ -71,13 +71,13 @@ final class EventReads {
 
     private static SortedMap<String, String> attributes(Node node) {
         var attributes = named(node.description().hostname());
-        attributes.put("role", word(node.role()));
-        attributes.put("availability", word(node.availability()));
-        attributes.put("state", word(node.status().state()));
+        attributes.put("role", lowerCase(node.role()));
+        attributes.put("availability", lowerCase(node.availability()));
+        attributes.put("state", lowerCase(node.status().state()));
         return attributes;
     }
 
-    private static String word(Enum<?> constant) {
+    private static String lowerCase(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT);
     }
 
@@ -115,16 +115,16 @@ final class EventReads {
                 table.apply(after),
                 (key, item) -> {
                     var was = old.get(key).filter(there).map(attributes);
-                    tell(
+                    emit(
                             type,
                             id.apply(key),
                             was,
                             Optional.of(item).filter(there).map(attributes));
                 },
-                key -> tell(type, id.apply(key), old.get(key).filter(there).map(attributes), Optional.empty()));
+                key -> emit(type, id.apply(key), old.get(key).filter(there).map(attributes), Optional.empty()));
     }
 
-    private void tell(
+    private void emit(
             String type, String id, Optional<SortedMap<String, String>> was, Optional<SortedMap<String, String>> is) {
         if (was.isPresent() && is.isPresent()) {
             add(type, "update", id, changes(was.get(), is.get()));
@@ -160,20 +160,24 @@ final class EventReads {
      */
     static List<SwarmEvent> since(ClusterState state, Instant since) {
         var events = new ArrayList<SwarmEvent>();
-        state.networks().values().forEach(it -> made(events, "network", it.id().value(), it.name(), it.createdAt()));
-        state.secrets().values().forEach(it -> made(events, "secret", it.id().value(), it.name(), it.createdAt()));
-        state.configs().values().forEach(it -> made(events, "config", it.id().value(), it.name(), it.createdAt()));
-        state.services().values().forEach(it -> made(events, "service", it.id().value(), it.name(), it.createdAt()));
+        state.networks()
+                .values()
+                .forEach(it -> created(events, "network", it.id().value(), it.name(), it.createdAt()));
+        state.secrets().values().forEach(it -> created(events, "secret", it.id().value(), it.name(), it.createdAt()));
+        state.configs().values().forEach(it -> created(events, "config", it.id().value(), it.name(), it.createdAt()));
+        state.services()
+                .values()
+                .forEach(it -> created(events, "service", it.id().value(), it.name(), it.createdAt()));
         state.nodes()
                 .values()
-                .forEach(it ->
-                        made(events, "node", it.id().value(), it.description().hostname(), it.createdAt()));
+                .forEach(it -> created(
+                        events, "node", it.id().value(), it.description().hostname(), it.createdAt()));
         events.removeIf(event -> event.at().isBefore(since));
         events.sort(Comparator.comparing(SwarmEvent::at));
         return events;
     }
 
-    private static void made(List<SwarmEvent> events, String type, String id, String name, Instant at) {
+    private static void created(List<SwarmEvent> events, String type, String id, String name, Instant at) {
         events.add(new SwarmEvent(type, "create", id, named(name), at));
     }
 }

@@ -39,8 +39,8 @@ final class LogCalls implements SwarmEndpoints.Group {
             return Optional.empty();
         }
         return switch (path.getFirst()) {
-            case "services" -> Optional.of(request -> answer(request, service(cluster.state(), path.get(1))));
-            case "tasks" -> Optional.of(request -> answer(request, task(cluster.state(), path.get(1))));
+            case "services" -> Optional.of(request -> handle(request, service(cluster.state(), path.get(1))));
+            case "tasks" -> Optional.of(request -> handle(request, task(cluster.state(), path.get(1))));
             default -> Optional.empty();
         };
     }
@@ -59,23 +59,25 @@ final class LogCalls implements SwarmEndpoints.Group {
         return new Target(id, state.spec(spec).container().command().tty());
     }
 
-    private ApiResponse answer(ApiRequest request, Target target) throws ApiException {
+    private ApiResponse handle(ApiRequest request, Target target) throws ApiException {
         var path = request.path();
         if (!path.flag("stdout") && !path.flag("stderr")) {
             throw new ApiException(500, "Bad parameters: you must choose at least one stream");
         }
-        var wish = new Logs.LogRequestOptions(
+        var options = new Logs.LogRequestOptions(
                 target.id(), path.flag("follow"), path.flag("stdout"), path.flag("stderr"), since(path), tail(path));
         var frames = new LogFrames(path.flag("details"), path.flag("timestamps"), target.terminal());
         var type = target.terminal() ? "raw-stream" : "multiplexed-stream";
         return new ApiResponse.Flow(
-                200, Map.of("Content-Type", "application/vnd.docker." + type), client -> write(wish, frames, client));
+                200,
+                Map.of("Content-Type", "application/vnd.docker." + type),
+                client -> write(options, frames, client));
     }
 
-    private void write(Logs.LogRequestOptions wish, LogFrames frames, ApiResponse.Sink client)
+    private void write(Logs.LogRequestOptions options, LogFrames frames, ApiResponse.Sink client)
             throws IOException, InterruptedException {
         try {
-            var missing = logs.read(wish, line -> client.write(frames.of(line)));
+            var missing = logs.read(options, line -> client.write(frames.of(line)));
             if (missing.isPresent()) {
                 client.write(frames.failure(missing.get()));
             }
@@ -91,7 +93,7 @@ final class LogCalls implements SwarmEndpoints.Group {
         }
         try {
             return OptionalLong.of(Long.parseUnsignedLong(text));
-        } catch (NumberFormatException wrong) {
+        } catch (NumberFormatException invalid) {
             throw new ApiException(500, "tail value must be a positive integer or \"all\"");
         }
     }
@@ -111,7 +113,7 @@ final class LogCalls implements SwarmEndpoints.Group {
             var fraction = dot < 0 ? "" : text.substring(dot + 1);
             long nanos = fraction.isEmpty() ? 0 : Long.parseLong((fraction + "000000000").substring(0, 9)) % NANOS;
             return Instant.ofEpochSecond(Long.parseLong(dot < 0 ? text : text.substring(0, dot)), nanos);
-        } catch (NumberFormatException | DateTimeException wrong) {
+        } catch (NumberFormatException | DateTimeException invalid) {
             throw new ApiException(500, "strconv.ParseInt: parsing \"" + text + "\": invalid syntax");
         }
     }

@@ -35,5 +35,6 @@ public interface Logs {
      *
      * @return why lines are missing; empty if the logs are complete
      */
-    Optional<String> read(LogRequestOptions wish, Reader reader) throws ApiException, IOException, InterruptedException;
+    Optional<String> read(LogRequestOptions options, Reader reader)
+            throws ApiException, IOException, InterruptedException;
 }

@@ -129,8 +129,8 @@ final class NetworkCalls implements SwarmEndpoints.Group {
                             .text("Id", id)
                             .put("Warning", Value.of(String.join("; ", body.warnings())))
                             .value());
-        } catch (SpecException wrong) {
-            throw ApiException.of(wrong);
+        } catch (SpecException invalid) {
+            throw ApiException.of(invalid);
         }
     }
 

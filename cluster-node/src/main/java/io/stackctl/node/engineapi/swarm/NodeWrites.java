@@ -42,8 +42,8 @@ final class NodeWrites implements SwarmEndpoints.Group {
             var availability = EnumValues.of(Node.Availability.class, body.text("Availability"), "Availability");
             Versions.check(version, SpecHashVersion.of(node));
             changes.updateNode(node, role, availability, body.pairs("Labels"));
-        } catch (SpecException wrong) {
-            throw ApiException.of(wrong);
+        } catch (SpecException invalid) {
+            throw ApiException.of(invalid);
         }
         return Bodies.nothing(200);
     }

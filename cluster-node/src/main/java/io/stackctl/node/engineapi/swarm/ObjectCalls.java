@@ -67,10 +67,10 @@ final class ObjectCalls implements SwarmEndpoints.Group {
     }
 
     private ApiResponse service(ApiRequest request, String name) throws ApiException, InterruptedException {
-        var asked = request.path().parameter("insertDefaults").orElse("");
-        if (!asked.isEmpty() && !asked.matches("1|t|T|true|TRUE|True|0|f|F|false|FALSE|False")) {
-            throw ApiException.invalid("invalid value for insertDefaults: " + asked + ": strconv.ParseBool: parsing \""
-                    + asked + "\": invalid syntax");
+        var requested = request.path().parameter("insertDefaults").orElse("");
+        if (!requested.isEmpty() && !requested.matches("1|t|T|true|TRUE|True|0|f|F|false|FALSE|False")) {
+            throw ApiException.invalid("invalid value for insertDefaults: " + requested
+                    + ": strconv.ParseBool: parsing \"" + requested + "\": invalid syntax");
         }
         var defaults = request.path().flag("insertDefaults") ? DefaultValues.SHOWN : DefaultValues.LEFT_OUT;
         var state = cluster.state();

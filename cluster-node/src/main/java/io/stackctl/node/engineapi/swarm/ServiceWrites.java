@@ -74,8 +74,8 @@ final class ServiceWrites implements SwarmEndpoints.Group {
             return state.settings().format() < SubmittedJson.FORMAT
                     ? spec
                     : spec.withSubmitted(SubmittedJson.form(body, spec, new StateObjects(state)));
-        } catch (SpecException wrong) {
-            throw ApiException.of(wrong);
+        } catch (SpecException invalid) {
+            throw ApiException.of(invalid);
         }
     }
 
@@ -136,8 +136,8 @@ final class ServiceWrites implements SwarmEndpoints.Group {
                 }
             }
             return !networks.isEmpty();
-        } catch (SpecException wrong) {
-            throw ApiException.of(wrong);
+        } catch (SpecException invalid) {
+            throw ApiException.of(invalid);
         }
     }
 

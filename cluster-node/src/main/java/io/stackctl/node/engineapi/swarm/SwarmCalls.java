@@ -89,8 +89,8 @@ final class SwarmCalls implements SwarmEndpoints.Group {
             if (body.part("CAConfig").number("ForceRotate") > 0) {
                 changes.rotateRoot();
             }
-        } catch (SpecException wrong) {
-            throw ApiException.of(wrong);
+        } catch (SpecException invalid) {
+            throw ApiException.of(invalid);
         }
         rotate(request.path());
         return Bodies.nothing(200);

@@ -27,7 +27,7 @@ public final class SwarmEndpoints implements Endpoints {
 
     /** Handles one kind of request. */
     interface Call {
-        ApiResponse answer(ApiRequest request) throws ApiException, InterruptedException;
+        ApiResponse handle(ApiRequest request) throws ApiException, InterruptedException;
     }
 
     public SwarmEndpoints(Cluster cluster, Changes changes, SwarmChanges swarm, Logs logs, LocalEngine engine) {
@@ -57,27 +57,27 @@ public final class SwarmEndpoints implements Endpoints {
         return groups.stream()
                 .flatMap(group -> group.find(method, path.segments()).stream())
                 .findFirst()
-                .map(call -> request -> answer(call, request));
+                .map(call -> request -> handle(call, request));
     }
 
-    private ApiResponse answer(Call call, ApiRequest request) throws InterruptedException {
+    private ApiResponse handle(Call call, ApiRequest request) throws InterruptedException {
         try {
             var version = request.path().version();
-            if (version.isPresent() && !engine.speaks(version.get())) {
+            if (version.isPresent() && !engine.supports(version.get())) {
                 return ApiResponse.OfEngine.AS_IT_IS;
             }
-        } catch (RuntimeFailure away) {
+        } catch (RuntimeFailure unreachable) {
             // The swarm endpoints do not depend on the engine.
         }
         try {
-            return signed(call.answer(request));
+            return signed(call.handle(request));
         } catch (ApiException refused) {
-            return signed(refused.answer());
+            return signed(refused.toResponse());
         }
     }
 
-    private ApiResponse signed(ApiResponse answer) {
-        return switch (answer) {
+    private ApiResponse signed(ApiResponse response) {
+        return switch (response) {
             case ApiResponse.Whole(var status, var headers, var body) ->
                 new ApiResponse.Whole(status, signed(headers), body);
             case ApiResponse.Flow(var status, var headers, var source) ->

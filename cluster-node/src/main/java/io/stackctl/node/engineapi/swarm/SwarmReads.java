@@ -108,7 +108,7 @@ final class SwarmReads {
         var fields = new Fields()
                 .put("NodeID", Value.of(node.id()))
                 .put("NodeAddr", Value.of(NodeDetails.host(node.address())))
-                .put("LocalNodeState", Value.of(word(node)))
+                .put("LocalNodeState", Value.of(stateName(node)))
                 .put("ControlAvailable", Value.of(node.manager() && node.state() == LocalNode.State.ACTIVE))
                 .put("Error", Value.of(problem.isEmpty() ? node.problem() : problem))
                 .put("RemoteManagers", managers(node, state));
@@ -127,7 +127,7 @@ final class SwarmReads {
         return fields;
     }
 
-    static String word(LocalNode node) {
+    static String stateName(LocalNode node) {
         return switch (node.state()) {
             case INACTIVE -> "inactive";
             case ACTIVE -> "active";

@@ -43,7 +43,7 @@ final class SystemCalls implements SwarmEndpoints.Group {
         var node = cluster.self();
         var part = node.state() != LocalNode.State.ACTIVE ? "" : node.manager() ? "/manager" : "/worker";
         var headers = new TreeMap<>(engine.pingHeaders());
-        headers.put("Swarm", SwarmReads.word(node) + part);
+        headers.put("Swarm", SwarmReads.stateName(node) + part);
         return new ApiResponse.Whole(200, headers, request.method().equals("HEAD") ? "" : "OK");
     }
 
@@ -57,9 +57,9 @@ final class SystemCalls implements SwarmEndpoints.Group {
     private ObjectNode engineInfo() {
         try {
             return engine.info();
-        } catch (RuntimeFailure away) {
+        } catch (RuntimeFailure unreachable) {
             var info = Bodies.JSON.createObjectNode();
-            info.putArray("Warnings").add("WARNING: " + away.text());
+            info.putArray("Warnings").add("WARNING: " + unreachable.text());
             return info;
         }
     }

@@ -129,7 +129,7 @@ final class TaskReads {
         var service = state.services().get(task.service());
         return filters.any("id", task.id().value(), String::startsWith)
                 && filters.any("name", prefix -> fullName(state, task).startsWith(prefix))
-                && filters.any(DESIRED, word(task), String::equals)
+                && filters.any(DESIRED, stateName(task), String::equals)
                 && filters.labels(Filters.LABEL, state.spec(task.spec()).labels())
                 && filters.any("runtime", "container", String::equals)
                 && filters.any(
@@ -155,7 +155,7 @@ final class TaskReads {
      * Returns the desired state for Docker clients. A task that is draining already counts as unwanted, so that a proxy
      * that polls for tasks stops using it before it is stopped.
      */
-    private static String word(Task task) {
+    private static String stateName(Task task) {
         var desired = switch (task.serving()) {
             case Serving.Leaving leaving -> leaving.end();
             case Serving.Draining draining -> draining.end();
@@ -170,7 +170,7 @@ final class TaskReads {
                 .object(
                         "Version",
                         new Fields().put("Index", Value.of(task.version().value())))
-                .text("DesiredState", word(task))
+                .text("DesiredState", stateName(task))
                 .put("Volumes", Value.nothing());
         if (spec.mode().job()) {
             fields.object("JobIteration", new Fields().number("Index", ServiceReads.iteration(task.version())));

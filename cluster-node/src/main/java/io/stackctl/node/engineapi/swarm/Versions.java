@@ -15,7 +15,7 @@ final class Versions {
         var text = path.parameter("version").orElse("");
         try {
             return Long.parseUnsignedLong(text);
-        } catch (NumberFormatException wrong) {
+        } catch (NumberFormatException invalid) {
             throw ApiException.invalid("invalid " + kind + " version '" + text + "': strconv.ParseUint: parsing \""
                     + text + "\": invalid syntax");
         }

@@ -31,7 +31,7 @@ import java.util.function.BiConsumer;
  * out, because later requests would time out too. All pending requests then fail.
  */
 final class AppendStream {
-    private static final Duration DEADLINE_LOOK = Duration.ofMillis(100);
+    private static final Duration DEADLINE_POLL = Duration.ofMillis(100);
 
     /** Receives the reply or the failure. Must not block. */
     interface Waiter extends BiConsumer<Message, Throwable> {}
@@ -44,7 +44,7 @@ final class AppendStream {
     }
 
     private final ClientCall<RaftRequest, RaftReply> call;
-    private final ScheduledFuture<?> looks;
+    private final ScheduledFuture<?> deadlineChecks;
     private final ReplicationThrottle pace;
     private final Map<Long, Pending> pending = new TreeMap<>();
     private long sent;
@@ -54,8 +54,8 @@ final class AppendStream {
             ClientCall<RaftRequest, RaftReply> call, ScheduledExecutorService deadlines, ReplicationThrottle pace) {
         this.call = call;
         this.pace = pace;
-        this.looks = deadlines.scheduleWithFixedDelay(
-                this::look, DEADLINE_LOOK.toNanos(), DEADLINE_LOOK.toNanos(), TimeUnit.NANOSECONDS);
+        this.deadlineChecks = deadlines.scheduleWithFixedDelay(
+                this::checkDeadlines, DEADLINE_POLL.toNanos(), DEADLINE_POLL.toNanos(), TimeUnit.NANOSECONDS);
     }
 
     static AppendStream open(Channel channel, ScheduledExecutorService deadlines, ReplicationThrottle pace) {
@@ -101,7 +101,7 @@ final class AppendStream {
         end("this manager closed the stream", new RemotingException("closed"));
     }
 
-    private void look() {
+    private void checkDeadlines() {
         firstLate()
                 .ifPresent(late -> end(
                         "request timed out",
@@ -120,7 +120,7 @@ final class AppendStream {
             open = List.copyOf(pending.values());
             pending.clear();
         }
-        looks.cancel(false);
+        deadlineChecks.cancel(false);
         call.cancel(why, null);
         for (var one : open) {
             pace.settled(one.bytes);
@@ -131,18 +131,18 @@ final class AppendStream {
     private final class Replies extends ClientCall.Listener<RaftReply> {
         @Override
         public void onMessage(RaftReply reply) {
-            Pending answered;
+            Pending completed;
             synchronized (AppendStream.this) {
-                answered = pending.remove(reply.getSequence());
+                completed = pending.remove(reply.getSequence());
             }
-            if (answered == null) {
+            if (completed == null) {
                 return;
             }
-            pace.settled(answered.bytes);
+            pace.settled(completed.bytes);
             try {
-                answered.waiter.accept(Call.APPEND_ENTRIES.parseReply(reply.getBody()), null);
+                completed.waiter.accept(Call.APPEND_ENTRIES.parseReply(reply.getBody()), null);
             } catch (InvalidProtocolBufferException garbled) {
-                answered.waiter.accept(null, garbled);
+                completed.waiter.accept(null, garbled);
             }
         }
 

@@ -75,7 +75,7 @@ enum Call {
     }
 
     /** Whether the call comes from a leader or a candidate. */
-    boolean leads() {
+    boolean isFromLeader() {
         return switch (this) {
             case APPEND_ENTRIES, REQUEST_VOTE, INSTALL_SNAPSHOT, TIMEOUT_NOW -> true;
             case PING, GET_FILE, READ_INDEX -> false;
@@ -83,7 +83,7 @@ enum Call {
     }
 
     /** Returns the term in which the caller claims to be the leader. */
-    long leadsIn(ByteString body) throws InvalidProtocolBufferException {
+    long claimedTerm(ByteString body) throws InvalidProtocolBufferException {
         return switch (this) {
             case APPEND_ENTRIES ->
                 RpcRequests.AppendEntriesRequest.parseFrom(body).getTerm();

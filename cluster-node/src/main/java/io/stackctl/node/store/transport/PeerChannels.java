@@ -18,7 +18,7 @@ public interface PeerChannels {
     }
 
     /** Records the address that a calling manager reported for itself. */
-    default void heardFrom(NodeId node, String address) {}
+    default void recordAddress(NodeId node, String address) {}
 
     /** Returns a manager's HOST:PORT, if known. */
     default Optional<String> address(NodeId node) {

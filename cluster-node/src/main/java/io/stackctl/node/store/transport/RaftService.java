@@ -53,7 +53,7 @@ public final class RaftService extends RaftGrpc.RaftImplBase {
     @Override
     public void call(RaftRequest request, StreamObserver<RaftReply> replies) {
         try {
-            answer(request, reply -> {
+            handle(request, reply -> {
                 replies.onNext(RaftReply.newBuilder()
                         .setSequence(request.getSequence())
                         .setBody(reply.toByteString())
@@ -77,7 +77,7 @@ public final class RaftService extends RaftGrpc.RaftImplBase {
         @Override
         public void onNext(RaftRequest request) {
             try {
-                answer(request, reply -> reply(request.getSequence(), reply));
+                handle(request, reply -> reply(request.getSequence(), reply));
             } catch (InvalidProtocolBufferException garbled) {
                 end(() -> replies.onError(garbled(garbled)));
             }
@@ -112,7 +112,7 @@ public final class RaftService extends RaftGrpc.RaftImplBase {
         }
     }
 
-    private void answer(RaftRequest request, Consumer<Message> replies) throws InvalidProtocolBufferException {
+    private void handle(RaftRequest request, Consumer<Message> replies) throws InvalidProtocolBufferException {
         var call = Call.of(request.getCall());
         if (call.isEmpty()) {
             replies.accept(error(RpcRequests.ErrorResponse.getDefaultInstance(), RaftError.EINVAL, "unknown call"));
@@ -120,14 +120,14 @@ public final class RaftService extends RaftGrpc.RaftImplBase {
         }
         var raft = served.get();
         if (!request.getTo().equals(self) || raft.isEmpty()) {
-            var words = "this manager (" + self + ") is not " + request.getTo() + ", or is not ready";
-            replies.accept(error(call.get().emptyReply(), RaftError.ENOENT, words));
+            var text = "this manager (" + self + ") is not " + request.getTo() + ", or is not ready";
+            replies.accept(error(call.get().emptyReply(), RaftError.ENOENT, text));
             return;
         }
-        if (call.get().leads()) {
+        if (call.get().isFromLeader()) {
             var refusal = raft.get()
                     .leaders
-                    .refusal(request.getFrom(), () -> call.get().leadsIn(request.getBody()));
+                    .refusal(request.getFrom(), () -> call.get().claimedTerm(request.getBody()));
             if (refusal.isPresent()) {
                 replies.accept(error(call.get().emptyReply(), RaftError.EPERM, self + " " + refusal.get()));
                 return;
@@ -135,7 +135,7 @@ public final class RaftService extends RaftGrpc.RaftImplBase {
         }
         PeerNames.node(request.getFrom())
                 .filter(_ -> !request.getAddress().isEmpty())
-                .ifPresent(from -> raft.get().channels.heardFrom(from, request.getAddress()));
+                .ifPresent(from -> raft.get().channels.recordAddress(from, request.getAddress()));
         var done = new RpcRequestClosure(
                 new Reply(replies, request.getFrom()), call.get().emptyReply());
         var reply = dispatch(call.get(), request, raft.get(), done);
@@ -194,8 +194,8 @@ public final class RaftService extends RaftGrpc.RaftImplBase {
                         error(Call.GET_FILE.emptyReply(), RaftError.EIO, "the snapshot of " + self + " is damaged"));
     }
 
-    private static Message error(Message reply, RaftError error, String words) {
-        return RpcFactoryHelper.responseFactory().newResponse(reply, error, "%s", words);
+    private static Message error(Message reply, RaftError error, String text) {
+        return RpcFactoryHelper.responseFactory().newResponse(reply, error, "%s", text);
     }
 
     private static Throwable garbled(InvalidProtocolBufferException cause) {

@@ -15,21 +15,21 @@ public final class ReplicationThrottle extends RaftOptions {
      */
     private static final int FEW = 2;
 
-    private final AtomicLong underWay = new AtomicLong();
+    private final AtomicLong inFlight = new AtomicLong();
 
     /** Records that entry bytes were sent. */
     void sent(int bytes) {
-        underWay.addAndGet(bytes);
+        inFlight.addAndGet(bytes);
     }
 
     /** Records that the bytes were acknowledged or have failed. */
     void settled(int bytes) {
-        underWay.addAndGet(-bytes);
+        inFlight.addAndGet(-bytes);
     }
 
     /** jraft calls this whenever it could send more. */
     @Override
     public int getMaxReplicatorInflightMsgs() {
-        return underWay.get() < RaftLimits.BYTES_IN_FLIGHT ? RaftLimits.IN_FLIGHT : FEW;
+        return inFlight.get() < RaftLimits.BYTES_IN_FLIGHT ? RaftLimits.IN_FLIGHT : FEW;
     }
 }

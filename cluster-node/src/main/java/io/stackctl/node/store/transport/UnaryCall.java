@@ -57,10 +57,10 @@ final class UnaryCall {
 
     private Message read(RaftReply reply) throws InvalidProtocolBufferException {
         var message = Call.of(request).parseReply(reply.getBody());
-        if (request instanceof RpcRequests.GetFileRequest asked
+        if (request instanceof RpcRequests.GetFileRequest getFile
                 && message instanceof RpcRequests.GetFileResponse file
                 && !file.hasErrorResponse()) {
-            var piece = transit.arriving(asked.getFilename(), asked.getOffset(), file.getData())
+            var piece = transit.arriving(getFile.getFilename(), getFile.getOffset(), file.getData())
                     .orElseThrow(() -> new InvalidProtocolBufferException("invalid snapshot chunk"));
             return file.toBuilder().setData(piece).build();
         }

@@ -57,7 +57,7 @@ class ClockCheckTest {
     private void heartbeats(int... errors) {
         for (int error : errors) {
             uptime = uptime.plusSeconds(1);
-            check.heard(BOOT.plus(uptime).plusSeconds(error));
+            check.recordLeaderTime(BOOT.plus(uptime).plusSeconds(error));
         }
     }
 }

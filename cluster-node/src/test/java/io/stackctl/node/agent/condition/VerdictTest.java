@@ -41,7 +41,7 @@ class VerdictTest {
     }
 
     @Test
-    void aCheckThatCannotTellInterruptsAStreakButKeepsTheVerdict() {
+    void aCheckThatCannotDecideInterruptsAStreakButKeepsTheVerdict() {
         observe(BROKEN, 3);
         observe(HEALTHY, 2);
         verdict.skip();

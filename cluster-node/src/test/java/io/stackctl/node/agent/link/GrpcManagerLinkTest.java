@@ -18,9 +18,9 @@ import io.stackctl.wire.proto.AgentsGrpc;
 import io.stackctl.wire.proto.Hello;
 import io.stackctl.wire.proto.LogChunk;
 import io.stackctl.wire.proto.ManagerMessage;
+import io.stackctl.wire.proto.MembershipUpdate;
 import io.stackctl.wire.proto.PublishLogsReply;
 import io.stackctl.wire.proto.ReportsAccepted;
-import io.stackctl.wire.proto.Standing;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -34,7 +34,7 @@ class GrpcManagerLinkTest {
     private final List<LogChunk> chunks = new CopyOnWriteArrayList<>();
 
     @Test
-    void messagesAndLinesGoBothWaysAndARefusalSaysWhy() throws Exception {
+    void messagesAndLinesGoInBothDirectionsAndARefusalReportsWhy() throws Exception {
         var server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                 .addService(new Echo())
                 .build()
@@ -94,7 +94,7 @@ class GrpcManagerLinkTest {
             Await.until("a connection", WorkerFixture.LIMIT, () -> channel.getState(true) == ConnectivityState.READY);
             try (var session = new GrpcManagerLink(() -> channel).open()) {
                 session.send(hello("slow"));
-                assertThat(session.receive().orElseThrow().getStanding().getRoot())
+                assertThat(session.receive().orElseThrow().getMembership().getRoot())
                         .hasSize(LARGE);
             } finally {
                 channel.shutdownNow();
@@ -113,24 +113,24 @@ class GrpcManagerLinkTest {
     /** Responds to a Hello message with the length of the node ID. */
     private final class Echo extends AgentsGrpc.AgentsImplBase {
         @Override
-        public StreamObserver<AgentMessage> session(StreamObserver<ManagerMessage> answers) {
+        public StreamObserver<AgentMessage> session(StreamObserver<ManagerMessage> responses) {
             return new StreamObserver<>() {
                 @Override
                 public void onNext(AgentMessage message) {
                     var name = message.getHello().getNodeId();
                     if (name.equals("stranger")) {
-                        answers.onError(Status.PERMISSION_DENIED
+                        responses.onError(Status.PERMISSION_DENIED
                                 .withDescription("who are you?")
                                 .asException());
                         return;
                     }
                     if (name.equals("slow")) {
-                        answers.onNext(ManagerMessage.newBuilder()
-                                .setStanding(Standing.newBuilder().setRoot("x".repeat(LARGE)))
+                        responses.onNext(ManagerMessage.newBuilder()
+                                .setMembership(MembershipUpdate.newBuilder().setRoot("x".repeat(LARGE)))
                                 .build());
                         return;
                     }
-                    answers.onNext(ManagerMessage.newBuilder()
+                    responses.onNext(ManagerMessage.newBuilder()
                             .setAccepted(ReportsAccepted.newBuilder().setSequence(name.length()))
                             .build());
                 }
@@ -140,13 +140,13 @@ class GrpcManagerLinkTest {
 
                 @Override
                 public void onCompleted() {
-                    answers.onCompleted();
+                    responses.onCompleted();
                 }
             };
         }
 
         @Override
-        public StreamObserver<LogChunk> publishLogs(StreamObserver<PublishLogsReply> answers) {
+        public StreamObserver<LogChunk> publishLogs(StreamObserver<PublishLogsReply> responses) {
             return new StreamObserver<>() {
                 @Override
                 public void onNext(LogChunk chunk) {
@@ -158,8 +158,8 @@ class GrpcManagerLinkTest {
 
                 @Override
                 public void onCompleted() {
-                    answers.onNext(PublishLogsReply.getDefaultInstance());
-                    answers.onCompleted();
+                    responses.onNext(PublishLogsReply.getDefaultInstance());
+                    responses.onCompleted();
                 }
             };
         }

@@ -3,14 +3,14 @@ package io.stackctl.node.agent.probe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.NodeId;
-import io.stackctl.wire.proto.EncryptedWayMessage;
-import io.stackctl.wire.proto.NodeWayMessage;
+import io.stackctl.wire.proto.EncryptedPathMessage;
+import io.stackctl.wire.proto.NodePathMessage;
 import io.stackctl.wire.proto.ProbeEnd;
 import io.stackctl.wire.proto.ProbeListen;
+import io.stackctl.wire.proto.ProbePaths;
 import io.stackctl.wire.proto.ProbeReport;
 import io.stackctl.wire.proto.ProbeRequest;
 import io.stackctl.wire.proto.ProbeTargetMessage;
-import io.stackctl.wire.proto.ProbeWays;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 /** Two nodes on one local address, with no firewall between them. */
 class ConnectivityProberTest {
     private static final int HERE = 127 << 24 | 1;
-    private static final int STRANGER = 127 << 24 | 9;
+    private static final int UNKNOWN = 127 << 24 | 9;
 
     private final ConnectivityProber one = new ConnectivityProber(new NodeId("one"), 0);
     private final ConnectivityProber other = new ConnectivityProber(new NodeId("other"), 0);
@@ -38,85 +38,85 @@ class ConnectivityProberTest {
         for (int member : members) {
             listen.addMembers(member);
         }
-        return other.answer(request(HERE).setListen(listen).build());
+        return other.probe(request(HERE).setListen(listen).build());
     }
 
-    private NodeWayMessage way(ProbeTargetMessage.Builder target) {
-        var ways = ProbeWays.newBuilder().addTargets(target.setNodeId("other").setAddress(HERE));
-        return one.answer(request(HERE).setWays(ways).build()).getWays(0);
+    private NodePathMessage path(ProbeTargetMessage.Builder target) {
+        var paths = ProbePaths.newBuilder().addTargets(target.setNodeId("other").setAddress(HERE));
+        return one.probe(request(HERE).setPaths(paths).build()).getPaths(0);
     }
 
     @Test
-    void whatIsSentComesBackAndBothSidesSaySo() throws Exception {
-        var door = listening(HERE);
+    void whatIsSentComesBackAndBothSidesReportIt() throws Exception {
+        var responder = listening(HERE);
         try (var daemon = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            var way = way(ProbeTargetMessage.newBuilder()
+            var path = path(ProbeTargetMessage.newBuilder()
                     .setDaemon("127.0.0.1:" + daemon.getLocalPort())
-                    .setUdpPort(door.getUdpPort())
-                    .setTcpPort(door.getTcpPort()));
+                    .setUdpPort(responder.getUdpPort())
+                    .setTcpPort(responder.getTcpPort()));
 
-            assertThat(way.getDaemonProblem()).isEmpty();
-            assertThat(way.getTunnel()).isTrue();
-            assertThat(way.getDatagrams()).isTrue();
-            assertThat(way.getPasses()).isEqualTo(ProbeLimits.PACKET);
-            assertThat(way.getStreamProblem()).isEmpty();
+            assertThat(path.getDaemonProblem()).isEmpty();
+            assertThat(path.getTunnel()).isTrue();
+            assertThat(path.getDatagrams()).isTrue();
+            assertThat(path.getPasses()).isEqualTo(ProbeLimits.PACKET);
+            assertThat(path.getStreamProblem()).isEmpty();
         }
         var end =
-                other.answer(request(HERE).setEnd(ProbeEnd.getDefaultInstance()).build());
-        assertThat(end.getHeardList()).containsExactly(HERE);
-        assertThat(way(ProbeTargetMessage.newBuilder()
-                                .setUdpPort(door.getUdpPort())
-                                .setTcpPort(door.getTcpPort()))
+                other.probe(request(HERE).setEnd(ProbeEnd.getDefaultInstance()).build());
+        assertThat(end.getSendersList()).containsExactly(HERE);
+        assertThat(path(ProbeTargetMessage.newBuilder()
+                                .setUdpPort(responder.getUdpPort())
+                                .setTcpPort(responder.getTcpPort()))
                         .getDatagrams())
                 .isFalse();
     }
 
     @Test
-    void whoeverIsNotNamedGetsNoAnswer() {
-        var door = listening(STRANGER);
-        var way = way(ProbeTargetMessage.newBuilder()
+    void aClientThatIsNotNamedGetsNoResponse() {
+        var responder = listening(UNKNOWN);
+        var path = path(ProbeTargetMessage.newBuilder()
                 .setDaemon("127.0.0.1:1")
-                .setUdpPort(door.getUdpPort())
-                .setTcpPort(door.getTcpPort()));
+                .setUdpPort(responder.getUdpPort())
+                .setTcpPort(responder.getTcpPort()));
 
-        assertThat(way.getDaemonProblem()).isEqualTo("127.0.0.1:1 refused the connection");
-        assertThat(way.getTunnel()).isTrue();
-        assertThat(way.getDatagrams()).isFalse();
-        assertThat(other.answer(request(HERE)
+        assertThat(path.getDaemonProblem()).isEqualTo("127.0.0.1:1 refused the connection");
+        assertThat(path.getTunnel()).isTrue();
+        assertThat(path.getDatagrams()).isFalse();
+        assertThat(other.probe(request(HERE)
                                 .setEnd(ProbeEnd.getDefaultInstance())
                                 .build())
-                        .getHeardList())
+                        .getSendersList())
                 .isEmpty();
     }
 
     /** Otherwise the timeouts of several faults on one path would add up, and the node would count as unresponsive. */
     @Test
-    void theAnswerToEncryptedPacketsIsAwaitedBesideTheOtherTries() throws Exception {
-        var door = listening(HERE);
-        var asked = new CountDownLatch(1);
+    void theResponseToEncryptedPacketsIsAwaitedBesideTheOtherTries() throws Exception {
+        var responder = listening(HERE);
+        var requested = new CountDownLatch(1);
         var prober = new ConnectivityProber(new NodeId("one"), 0, _ -> {
-            asked.countDown();
+            requested.countDown();
             return Optional.of(true);
         });
         try (var echo = new DatagramSocket(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))) {
-            Thread.startVirtualThread(() -> sendBackOnceAsked(asked, echo));
+            Thread.startVirtualThread(() -> sendBackOnceQueried(requested, echo));
             var target = ProbeTargetMessage.newBuilder()
                     .setNodeId("other")
                     .setAddress(HERE)
                     .setUdpPort(echo.getLocalPort())
-                    .setTcpPort(door.getTcpPort());
-            var report = prober.answer(request(HERE)
-                    .setWays(ProbeWays.newBuilder().addTargets(target))
+                    .setTcpPort(responder.getTcpPort());
+            var report = prober.probe(request(HERE)
+                    .setPaths(ProbePaths.newBuilder().addTargets(target))
                     .build());
 
-            assertThat(report.getWays(0).getDatagrams()).isTrue();
-            assertThat(report.getWays(0).getEncrypted()).isEqualTo(EncryptedWayMessage.ENCRYPTED_WAY_ANSWERS);
+            assertThat(report.getPaths(0).getDatagrams()).isTrue();
+            assertThat(report.getPaths(0).getEncrypted()).isEqualTo(EncryptedPathMessage.ENCRYPTED_PATH_RESPONDS);
         }
     }
 
-    private static void sendBackOnceAsked(CountDownLatch asked, DatagramSocket echo) {
+    private static void sendBackOnceQueried(CountDownLatch requested, DatagramSocket echo) {
         try {
-            asked.await();
+            requested.await();
             var packet = new DatagramPacket(new byte[ProbeLimits.PACKET], ProbeLimits.PACKET);
             while (true) {
                 packet.setLength(ProbeLimits.PACKET);
@@ -129,9 +129,9 @@ class ConnectivityProberTest {
     }
 
     @Test
-    void aNodeWithoutAnAddressBetweenNodesSaysSo() {
+    void aNodeWithoutAnAddressBetweenNodesReportsIt() {
         var absent = 192 << 24 | 2 << 8 | 250;
-        var report = other.answer(
+        var report = other.probe(
                 request(absent).setListen(ProbeListen.getDefaultInstance()).build());
         assertThat(report.getProblem()).startsWith("it cannot listen on its overlay address: ");
     }

@@ -20,7 +20,7 @@ class NetworkPathProbeTest {
 
     @ParameterizedTest
     @ValueSource(ints = {8990, 1450, 1390, 110, 100})
-    void whatAWayTakesIsFoundWithFewPackets(int takes) throws IOException {
+    void whatAPathTakesIsFoundWithFewPackets(int takes) throws IOException {
         var came = new AtomicInteger();
         try (var echo = new DatagramSocket(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))) {
             Thread.startVirtualThread(() -> sendBack(echo, takes, came));

@@ -14,7 +14,7 @@ class OpenPortsTest {
     private static final Path SELF = Path.of("/proc/self");
 
     @Test
-    void portsThatOthersReachAreToldFromThoseOnTheLoopback() throws IOException {
+    void portsThatOthersReachAreDistinguishedFromThoseOnTheLoopback() throws IOException {
         try (var outside = new ServerSocket(0);
                 var inside = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
             var open = OpenPorts.of(SELF);

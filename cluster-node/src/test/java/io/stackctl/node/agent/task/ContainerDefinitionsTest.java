@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class ContainerDefinitionsTest {
     private static String resolvConf(
             List<String> search, List<String> ofService, ResolverDefaults defaults, boolean internal) {
-        var picture = NodeStateBuilder.picture(new NodeId("node-1"), 1)
+        var nodeState = NodeStateBuilder.nodeState(new NodeId("node-1"), 1)
                 .network("shop", "10.1.0.0/24", internal)
                 .build();
         var naming = new Naming(
@@ -25,7 +25,7 @@ class ContainerDefinitionsTest {
                 ofService);
         var assignment = task("t1").on("shop", "10.1.0.5").naming(naming).build();
         return ContainerDefinitions.resolvConf(
-                        assignment, List.copyOf(picture.networks().values()), defaults)
+                        assignment, List.copyOf(nodeState.networks().values()), defaults)
                 .orElseThrow();
     }
 
@@ -42,27 +42,27 @@ class ContainerDefinitionsTest {
      * request.
      */
     @Test
-    void aResolverAsksOftenUnlessTheServiceSaysHowOften() {
+    void aResolverQueriesOftenUnlessTheServiceSpecifiesHowOften() {
         assertThat(options(List.of())).isEqualTo("options ndots:0 attempts:5");
         assertThat(options(List.of("attempts:1", "edns0"))).isEqualTo("options ndots:0 attempts:1 edns0");
     }
 
     @Test
-    void whatAServiceLeavesOutIsTheMachines() {
-        var machine = new ResolverDefaults(List.of("corp.test"), List.of("edns0"));
-        assertThat(resolvConf(List.of(), List.of("rotate"), machine, false))
+    void whatAServiceLeavesOutIsTheHosts() {
+        var host = new ResolverDefaults(List.of("corp.test"), List.of("edns0"));
+        assertThat(resolvConf(List.of(), List.of("rotate"), host, false))
                 .endsWith("\nsearch corp.test\noptions ndots:0 attempts:5 rotate\n");
-        assertThat(resolvConf(List.of("shop.test"), List.of(), machine, false))
+        assertThat(resolvConf(List.of("shop.test"), List.of(), host, false))
                 .endsWith("\nsearch shop.test\noptions ndots:0 attempts:5 edns0\n");
-        assertThat(resolvConf(List.of("."), List.of(), machine, false)).doesNotContain("search");
-        assertThat(resolvConf(List.of(), List.of(), machine, true)).doesNotContain("search");
+        assertThat(resolvConf(List.of("."), List.of(), host, false)).doesNotContain("search");
+        assertThat(resolvConf(List.of(), List.of(), host, true)).doesNotContain("search");
     }
 
     @Test
-    void namesOfServicesAreAskedFirstWhateverTheMachineSays() {
-        var machine = new ResolverDefaults(
+    void namesOfServicesAreQueriedFirstWhateverTheHostReports() {
+        var host = new ResolverDefaults(
                 List.of("corp.test"), List.of("ndots:5", "no-tld-query", "attempts:1", "timeout:2"));
-        assertThat(resolvConf(List.of(), List.of(), machine, false)).endsWith("options ndots:0 attempts:5 timeout:2\n");
-        assertThat(resolvConf(List.of(), List.of("ndots:2"), machine, false)).endsWith("options attempts:5 ndots:2\n");
+        assertThat(resolvConf(List.of(), List.of(), host, false)).endsWith("options ndots:0 attempts:5 timeout:2\n");
+        assertThat(resolvConf(List.of(), List.of("ndots:2"), host, false)).endsWith("options attempts:5 ndots:2\n");
     }
 }

@@ -2,7 +2,7 @@ package io.stackctl.node.agent.task;
 
 import static io.stackctl.fixtures.AssignmentBuilder.task;
 import static io.stackctl.node.agent.WorkerFixture.LIMIT;
-import static io.stackctl.node.agent.WorkerFixture.picture;
+import static io.stackctl.node.agent.WorkerFixture.nodeState;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.Desired;
@@ -32,13 +32,13 @@ class ContainerStopTest {
     private static final String CAUSE = "tried to kill container, but did not receive an exit event";
 
     @TempDir
-    Path folder;
+    Path directory;
 
     private WorkerFixture bench;
 
     @BeforeEach
     void open() {
-        bench = new WorkerFixture(folder);
+        bench = new WorkerFixture(directory);
     }
 
     @AfterEach
@@ -52,14 +52,14 @@ class ContainerStopTest {
     }
 
     private void runUnkillable(AssignmentBuilder old) {
-        bench.follow(picture(1).with(old));
+        bench.follow(nodeState(1).with(old));
         bench.await("old", Phase.RUNNING);
         bench.engine.fail(Verb.STOP, new RuntimeFailure(RuntimeFailure.Kind.BROKEN, CAUSE));
     }
 
     private void shutDown(AssignmentBuilder old) {
         runUnkillable(old);
-        bench.worker.follow(picture(2).with(old.desired(Desired.SHUTDOWN)).build(), Map.of(), false);
+        bench.worker.apply(nodeState(2).with(old.desired(Desired.SHUTDOWN)).build(), Map.of(), false);
         bench.awaitMessage("old", Task.STOP_FAILURE);
     }
 
@@ -108,7 +108,7 @@ class ContainerStopTest {
 
     @Test
     void anUnhealthyWriterStopsServingButIsNotReplaced() {
-        bench.follow(picture(1).with(task("old").checked().mount(volume(false))));
+        bench.follow(nodeState(1).with(task("old").checked().mount(volume(false))));
         Await.until("the container was started", LIMIT, () -> bench.engine.starts("old") == 1);
         bench.engine.health("old", Health.HEALTHY, "ok");
         bench.await("old", Phase.RUNNING);
@@ -126,8 +126,9 @@ class ContainerStopTest {
     @Test
     void aStaleWriterKeepsItsVolumeEvenIfTheEngineNeverRespondsToTheStop() {
         bench.close();
-        bench = new WorkerFixture(folder, Duration.ofMillis(200));
-        bench.follow(picture(1).with(task("old").stop("SIGTERM", Duration.ZERO).mount(volume(false))));
+        bench = new WorkerFixture(directory, Duration.ofMillis(200));
+        bench.follow(
+                nodeState(1).with(task("old").stop("SIGTERM", Duration.ZERO).mount(volume(false))));
         bench.await("old", Phase.RUNNING);
         bench.engine.hold(Verb.STOP);
 
@@ -140,7 +141,8 @@ class ContainerStopTest {
     @Test
     void aWriterThatARestartedDaemonDoesNotKnowKeepsItsVolume() {
         bench.close();
-        bench = new WorkerFixture(folder, AgentLimits.STRANGER_GRACE.negated().plusMillis(500));
+        bench = new WorkerFixture(
+                directory, AgentLimits.UNKNOWN_TASK_GRACE.negated().plusMillis(500));
         runUnkillable(task("old").mount(volume(false)));
         bench.restartWorker();
 
@@ -151,7 +153,7 @@ class ContainerStopTest {
     }
 
     private void assertOnlyTheWriterWaits() {
-        bench.follow(picture(5).with(task("new").mount(volume(false))).with(task("other")));
+        bench.follow(nodeState(5).with(task("new").mount(volume(false))).with(task("other")));
         bench.await("other", Phase.RUNNING);
         bench.awaitMessage("new", "waiting for exclusive use of volume db: the container of task old has not stopped");
         assertThat(bench.engine.starts("new")).isZero();
@@ -160,7 +162,7 @@ class ContainerStopTest {
     @Test
     void aReturningNodeStartsOtherTasksButNoSecondWriter() {
         bench.close();
-        bench = new WorkerFixture(folder, Duration.ofSeconds(1));
+        bench = new WorkerFixture(directory, Duration.ofSeconds(1));
         runUnkillable(task("old").stop("SIGTERM", Duration.ZERO).mount(volume(false)));
 
         assertOnlyTheWriterWaits();

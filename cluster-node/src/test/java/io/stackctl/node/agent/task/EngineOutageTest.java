@@ -1,7 +1,7 @@
 package io.stackctl.node.agent.task;
 
 import static io.stackctl.fixtures.AssignmentBuilder.task;
-import static io.stackctl.node.agent.WorkerFixture.picture;
+import static io.stackctl.node.agent.WorkerFixture.nodeState;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.Desired;
@@ -19,13 +19,13 @@ import org.junit.jupiter.api.io.TempDir;
 /** Checks what happens to tasks when their engine stops responding. */
 class EngineOutageTest {
     @TempDir
-    Path folder;
+    Path directory;
 
     private WorkerFixture bench;
 
     @BeforeEach
     void open() {
-        bench = new WorkerFixture(folder);
+        bench = new WorkerFixture(directory);
     }
 
     @AfterEach
@@ -35,12 +35,12 @@ class EngineOutageTest {
 
     @Test
     void aTaskWhoseProcessLivesStaysHoweverLongItsEngineIsSilent() {
-        bench.follow(picture(1).with(task("t1")));
+        bench.follow(nodeState(1).with(task("t1")));
         bench.await("t1", Phase.RUNNING);
         bench.engine.goDown("stopped");
         bench.awaitMessage("t1", "cannot reach the Docker Engine at fake: stopped");
         bench.clock.pass(AgentLimits.ENGINE_GRACE.multipliedBy(10));
-        bench.worker.follow(picture(2).with(task("t1")).with(task("t2")).build(), Map.of(), false);
+        bench.worker.apply(nodeState(2).with(task("t1")).with(task("t2")).build(), Map.of(), false);
         bench.awaitMessage("t2", "cannot reach the Docker Engine");
         // The task reports the outage shortly before the grace period begins.
         Await.until("the grace period has ended", WorkerFixture.LIMIT, () -> {
@@ -59,11 +59,11 @@ class EngineOutageTest {
     }
 
     @Test
-    void aTaskWhoseProcessEndedWithTheEngineServesNobodyAndIsLostAfterAWhile() {
-        bench.follow(picture(1).with(task("t1")));
+    void aTaskWhoseProcessEndedWithTheEngineServesNothingAndIsLostAfterAWhile() {
+        bench.follow(nodeState(1).with(task("t1")));
         bench.await("t1", Phase.RUNNING);
         bench.engine.goDown("stopped");
-        bench.engine.exitUnheard("t1", 0);
+        bench.engine.exitWithoutEvent("t1", 0);
         Await.until(
                 "the task is halted",
                 WorkerFixture.LIMIT,
@@ -74,12 +74,12 @@ class EngineOutageTest {
     }
 
     @Test
-    void aTaskThatShallStopHasWhenItsProcessIsGoneWhateverTheEngineSays() {
-        bench.follow(picture(1).with(task("t1")));
+    void aTaskThatShallStopHasWhenItsProcessIsGoneWhateverTheEngineReports() {
+        bench.follow(nodeState(1).with(task("t1")));
         bench.await("t1", Phase.RUNNING);
         bench.engine.goDown("stopped");
-        bench.engine.exitUnheard("t1", 0);
-        bench.follow(picture(2).with(task("t1").desired(Desired.REMOVE)));
+        bench.engine.exitWithoutEvent("t1", 0);
+        bench.follow(nodeState(2).with(task("t1").desired(Desired.REMOVE)));
         bench.await("t1", Phase.SHUTDOWN);
 
         bench.engine.comeBack();

@@ -1,7 +1,7 @@
 package io.stackctl.node.agent.task;
 
 import static io.stackctl.fixtures.AssignmentBuilder.task;
-import static io.stackctl.node.agent.WorkerFixture.picture;
+import static io.stackctl.node.agent.WorkerFixture.nodeState;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.Phase;
@@ -39,13 +39,13 @@ class ListeningPortCheckTest {
             new NodeAccess(List.of(), List.of(), 0, NodeAccess.Namespaces.OWN, Optional.empty(), Optional.of("runsc"));
 
     @TempDir
-    Path folder;
+    Path directory;
 
     private WorkerFixture bench;
 
     @BeforeEach
     void open() {
-        bench = new WorkerFixture(folder);
+        bench = new WorkerFixture(directory);
         bench.openPorts = NOTHING;
     }
 
@@ -56,8 +56,8 @@ class ListeningPortCheckTest {
 
     @Test
     void aTaskRunsOnceItListensAtAPortThatItsServicePublishes() {
-        bench.follow(picture(1).with(publishing(Protocol.TCP)));
-        passOnceAsked(AgentLimits.LISTEN_SILENCE);
+        bench.follow(nodeState(1).with(publishing(Protocol.TCP)));
+        passOnceQueried(AgentLimits.LISTEN_SILENCE);
         assertThat(awaitError("nothing in the container is listening on port 80")
                         .phase())
                 .isEqualTo(Phase.STARTING);
@@ -67,9 +67,9 @@ class ListeningPortCheckTest {
     }
 
     @Test
-    void oneThatNeverListensRunsAfterAWhileAndSaysSoUntilItDoes() {
-        bench.follow(picture(1).with(publishing(Protocol.TCP)));
-        passOnceAsked(AgentLimits.LISTEN_PATIENCE);
+    void oneThatNeverListensRunsAfterAWhileAndReportsItUntilItDoes() {
+        bench.follow(nodeState(1).with(publishing(Protocol.TCP)));
+        passOnceQueried(AgentLimits.LISTEN_TIMEOUT);
         bench.await("t1", Phase.RUNNING);
         awaitError("nothing in the container is listening on port 80");
 
@@ -78,32 +78,32 @@ class ListeningPortCheckTest {
     }
 
     @Test
-    void oneThatListensOnItsLoopbackIsToldHowToBeReached() {
+    void oneThatListensOnItsLoopbackGetsARemedy() {
         bench.openPorts = Optional.of(new OpenPorts(Set.of(), Set.of(80)));
-        bench.follow(picture(1).with(publishing(Protocol.TCP)));
-        passOnceAsked(AgentLimits.LISTEN_SILENCE);
+        bench.follow(nodeState(1).with(publishing(Protocol.TCP)));
+        passOnceQueried(AgentLimits.LISTEN_SILENCE);
         awaitError("configure it to listen on 0.0.0.0");
     }
 
     @Test
-    void aComplaintEndsWhenATaskThatLivesOnGetsPortsThatSuitItsProgram() {
+    void aWarningEndsWhenATaskThatLivesOnGetsPortsThatSuitItsProgram() {
         bench.openPorts = WEB;
         var task = publishing("t1", 81, Protocol.TCP).on("back", "10.0.0.2");
-        bench.follow(picture(1).network("back", "10.0.0.0/24").with(task));
-        passOnceAsked(AgentLimits.LISTEN_PATIENCE);
+        bench.follow(nodeState(1).network("back", "10.0.0.0/24").with(task));
+        passOnceQueried(AgentLimits.LISTEN_TIMEOUT);
         bench.await("t1", Phase.RUNNING);
         awaitError("nothing in the container is listening on port 81");
 
-        bench.follow(picture(2).network("back", "10.0.0.0/24").with(task).serving(8080, task));
+        bench.follow(nodeState(2).network("back", "10.0.0.0/24").with(task).serving(8080, task));
         awaitNoError();
     }
 
     @Test
     void aTaskWhoseProcessCannotBeSeenAnyMoreDoesNotRun() {
-        bench.follow(picture(1).with(publishing(Protocol.TCP)));
-        awaitLooks(2);
+        bench.follow(nodeState(1).with(publishing(Protocol.TCP)));
+        awaitChecks(2);
         bench.openPorts = Optional.empty();
-        awaitLooks(3);
+        awaitChecks(3);
         assertThat(bench.status("t1")).map(Status::phase).hasValue(Phase.STARTING);
         bench.engine.exit("t1", 3);
         assertThat(bench.await("t1", Phase.FAILED).runningSince()).isEmpty();
@@ -111,37 +111,37 @@ class ListeningPortCheckTest {
 
     @Test
     void oneWithLittleTimeToGetIntoServiceIsNotKeptOutForLongerThanHalfOfIt() {
-        bench.follow(picture(1).with(publishing(Protocol.TCP).progressDeadline(Duration.ofSeconds(20))));
-        passOnceAsked(Duration.ofSeconds(10));
+        bench.follow(nodeState(1).with(publishing(Protocol.TCP).progressDeadline(Duration.ofSeconds(20))));
+        passOnceQueried(Duration.ofSeconds(10));
         bench.await("t1", Phase.RUNNING);
     }
 
     @Test
-    void failuresOfTheEngineNowAndThenDoNotAddUpWhileItIsLookedAt() {
-        bench.follow(picture(1).with(publishing(Protocol.TCP)));
+    void failuresOfTheEngineNowAndThenDoNotAddUpWhileItIsChecked() {
+        bench.follow(nodeState(1).with(publishing(Protocol.TCP)));
         for (int i = 0; i < 2 * WorkerFixture.ENGINE_TRIES; i++) {
             bench.engine.failNext(Verb.INSPECT, new RuntimeFailure(Kind.BROKEN, "busy"));
-            awaitLooks(2);
+            awaitChecks(2);
         }
         assertThat(bench.status("t1")).map(Status::phase).hasValue(Phase.STARTING);
     }
 
     @Test
-    void aComplaintIsLookedIntoEveryMinuteAtTheLeast() {
-        bench.follow(picture(1).with(publishing(Protocol.TCP)));
-        awaitLooks(1);
-        var listening = new ListeningPortCheck(bench.tools());
+    void aWarningIsCheckedEveryMinuteAtTheLeast() {
+        bench.follow(nodeState(1).with(publishing(Protocol.TCP)));
+        awaitChecks(1);
+        var listening = new ListeningPortCheck(bench.context());
         var container = bench.engine.of("t1").orElseThrow();
         var task = publishing(Protocol.TCP).build();
-        assertThat(listening.ask(task, container).again()).hasValue(AgentLimits.LISTEN_LOOK);
+        assertThat(listening.check(task, container).again()).hasValue(AgentLimits.LISTEN_POLL);
         bench.clock.pass(Duration.ofDays(3));
-        assertThat(listening.ask(task, container).again()).hasValue(Duration.ofMinutes(1));
+        assertThat(listening.check(task, container).again()).hasValue(Duration.ofMinutes(1));
     }
 
     @Test
-    void whatAnEngineThatIsBackCouldNotSayIsSaidAgain() {
-        bench.follow(picture(1).with(publishing(Protocol.TCP)));
-        passOnceAsked(AgentLimits.LISTEN_PATIENCE);
+    void whatAnEngineThatIsBackCouldNotReportIsReportedAgain() {
+        bench.follow(nodeState(1).with(publishing(Protocol.TCP)));
+        passOnceQueried(AgentLimits.LISTEN_TIMEOUT);
         bench.await("t1", Phase.RUNNING);
         awaitError("nothing in the container is listening");
         bench.engine.goDown("stopped");
@@ -154,14 +154,14 @@ class ListeningPortCheckTest {
     }
 
     @Test
-    void aTaskRunsAtOnceWithoutAPortThatCouldBeAskedFor() {
-        bench.follow(picture(1).with(task("t1")));
+    void aTaskRunsAtOnceWithoutAPortThatCouldBeRequested() {
+        bench.follow(nodeState(1).with(task("t1")));
         bench.await("t1", Phase.RUNNING);
-        bench.follow(picture(2).with(publishing("t2", 80, Protocol.UDP)));
+        bench.follow(nodeState(2).with(publishing("t2", 80, Protocol.UDP)));
         bench.await("t2", Phase.RUNNING);
-        bench.follow(picture(3).with(publishing("t3", 80, Protocol.TCP).access(SANDBOX)));
+        bench.follow(nodeState(3).with(publishing("t3", 80, Protocol.TCP).access(SANDBOX)));
         bench.await("t3", Phase.RUNNING);
-        assertThat(bench.openPortsAsked).hasValue(0);
+        assertThat(bench.openPortsQueried).hasValue(0);
     }
 
     private static AssignmentBuilder publishing(Protocol protocol) {
@@ -174,14 +174,14 @@ class ListeningPortCheckTest {
     }
 
     /** A task's listen timeout starts with the first check. */
-    private void passOnceAsked(Duration time) {
-        awaitLooks(2);
+    private void passOnceQueried(Duration time) {
+        awaitChecks(2);
         bench.clock.pass(time);
     }
 
-    private void awaitLooks(int more) {
-        int enough = bench.openPortsAsked.get() + more;
-        Await.until("the ports were checked", WorkerFixture.LIMIT, () -> bench.openPortsAsked.get() >= enough);
+    private void awaitChecks(int more) {
+        int enough = bench.openPortsQueried.get() + more;
+        Await.until("the ports were checked", WorkerFixture.LIMIT, () -> bench.openPortsQueried.get() >= enough);
     }
 
     private Status awaitError(String part) {

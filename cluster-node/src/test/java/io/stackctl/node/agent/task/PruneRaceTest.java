@@ -1,7 +1,7 @@
 package io.stackctl.node.agent.task;
 
 import static io.stackctl.fixtures.AssignmentBuilder.task;
-import static io.stackctl.node.agent.WorkerFixture.picture;
+import static io.stackctl.node.agent.WorkerFixture.nodeState;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.Phase;
@@ -29,7 +29,8 @@ class PruneRaceTest {
     }
 
     private void assign() {
-        bench.follow(picture(1).network("front", "10.0.1.0/24").with(task("t1").on("front", "10.0.1.5")));
+        bench.follow(
+                nodeState(1).network("front", "10.0.1.0/24").with(task("t1").on("front", "10.0.1.5")));
     }
 
     @Test

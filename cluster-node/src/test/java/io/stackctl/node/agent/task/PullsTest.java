@@ -2,7 +2,7 @@ package io.stackctl.node.agent.task;
 
 import static io.stackctl.fixtures.AssignmentBuilder.task;
 import static io.stackctl.node.agent.WorkerFixture.LIMIT;
-import static io.stackctl.node.agent.WorkerFixture.picture;
+import static io.stackctl.node.agent.WorkerFixture.nodeState;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.Phase;
@@ -34,13 +34,13 @@ class PullsTest {
             new RuntimeFailure(Kind.BROKEN, "toomanyrequests: You have reached your pull rate limit");
 
     @TempDir
-    Path folder;
+    Path directory;
 
     private WorkerFixture bench;
 
     @BeforeEach
     void open() {
-        bench = new WorkerFixture(folder);
+        bench = new WorkerFixture(directory);
         bench.engine.offerImage("app:2");
     }
 
@@ -49,8 +49,8 @@ class PullsTest {
         bench.close();
     }
 
-    private void limits(Duration stall, Duration backoff, Duration patience) {
-        bench.pullLimits = new PullLimits(SOON, SOON, stall, NEVER, SOON, backoff, backoff, patience, NEVER);
+    private void limits(Duration stall, Duration backoff, Duration timeout) {
+        bench.pullLimits = new PullLimits(SOON, SOON, stall, NEVER, SOON, backoff, backoff, timeout, NEVER);
         bench.restartWorker();
     }
 
@@ -61,7 +61,7 @@ class PullsTest {
     private NodeStateBuilder stallThreePulls() {
         limits(NEVER, NEVER, NEVER);
         bench.engine.hold(Verb.PULL);
-        var stalled = picture(1)
+        var stalled = nodeState(1)
                 .with(of("slow", "a", "a:1"))
                 .with(of("slow", "b", "b:1"))
                 .with(of("slow", "c", "c:1"));
@@ -77,19 +77,19 @@ class PullsTest {
     @Test
     void aPullIsCancelledWhenItsLastTaskHasEnded() {
         stallThreePulls();
-        var shared = picture(2).with(of("other", "d", "a:1"));
+        var shared = nodeState(2).with(of("other", "d", "a:1"));
 
         bench.follow(shared.with(of("slow", "a", "a:1")));
         bench.awaitMessage("d", "pulling image a:1");
-        bench.follow(picture(3).with(of("other", "d", "a:1")));
+        bench.follow(nodeState(3).with(of("other", "d", "a:1")));
 
         awaitPulls(1);
-        bench.follow(picture(4));
+        bench.follow(nodeState(4));
         awaitPulls(0);
     }
 
     @Test
-    void stalledPullsHoldUpOnlyTheirOwnStackAndSayWhy() {
+    void stalledPullsHoldUpOnlyTheirOwnStackAndReportWhy() {
         bench.follow(stallThreePulls().with(of("slow", "d", "d:1")).with(of("other", "e", "app:2")));
 
         bench.awaitMessage("d", "pulling image d:1: waiting for other images on this node");
@@ -100,7 +100,7 @@ class PullsTest {
     @Test
     void aStoredImageDoesNotWaitForThePullsOfItsStack() throws InterruptedException {
         var stored = StoredReference.of("app:1", "a".repeat(64)).orElseThrow().text();
-        var images = bench.tools().images();
+        var images = bench.context().images();
         bench.engine.hold(Verb.PULL);
         for (var name : new String[] {"a", "b", "c"}) {
             var _ = images.pull(task(name).build(), name + ":1", Optional.empty(), () -> {});
@@ -121,7 +121,7 @@ class PullsTest {
         limits(SOON, NEVER, NEVER);
         bench.engine.hold(Verb.PULL);
 
-        bench.follow(picture(1).with(task("t1").image("app:2")));
+        bench.follow(nodeState(1).with(task("t1").image("app:2")));
 
         assertThat(bench.await("t1", Phase.REJECTED).error().orElseThrow())
                 .startsWith("cannot pull image app:2: no progress for ");
@@ -135,7 +135,7 @@ class PullsTest {
             bench.engine.failNext(Verb.PULL, limited);
         }
 
-        bench.follow(picture(1).with(task("t1").image("app:2")));
+        bench.follow(nodeState(1).with(task("t1").image("app:2")));
 
         assertThat(bench.await("t1", Phase.RUNNING).error()).isEmpty();
     }
@@ -148,7 +148,7 @@ class PullsTest {
         bench.engine.offerImage("app:4");
         bench.engine.offerImage("registry.example/app:1");
         bench.engine.failNext(Verb.PULL, limited);
-        var first = picture(1).with(task("t1").image("app:2"));
+        var first = nodeState(1).with(task("t1").image("app:2"));
         bench.follow(first);
         bench.awaitMessage("t1", "rate limit is reached (toomanyrequests: You have reached your pull rate limit)");
 
@@ -168,7 +168,7 @@ class PullsTest {
         limits(NEVER, NEVER, SOON);
         bench.engine.fail(Verb.PULL, limited);
 
-        bench.follow(picture(1).with(task("t1").image("app:2")));
+        bench.follow(nodeState(1).with(task("t1").image("app:2")));
 
         assertThat(bench.await("t1", Phase.REJECTED).error().orElseThrow())
                 .contains("cannot pull image app:2: the registry's rate limit is reached", "stackctl image push");
@@ -177,7 +177,7 @@ class PullsTest {
     @Test
     void startsThatHangHoldUpOnlyTheirOwnStack() {
         bench.engine.hold(Verb.START);
-        var hanging = picture(1);
+        var hanging = nodeState(1);
         for (int i = 0; i < 6; i++) {
             hanging = hanging.with(of("nfs", "t" + i, "app:1"));
         }

@@ -30,7 +30,7 @@ class ReporterTest {
     }
 
     @Test
-    void oneBatchIsUnderWayUntilItIsAccepted() {
+    void oneBatchIsInProgressUntilItIsAccepted() {
         reporter.report(ONE, status(Phase.PREPARING));
         var first = reporter.next().orElseThrow();
         reporter.report(TWO, status(Phase.PREPARING));
@@ -42,7 +42,7 @@ class ReporterTest {
     }
 
     @Test
-    void aNewSessionHearsEverythingAgain() {
+    void aNewSessionReceivesEverythingAgain() {
         reporter.report(ONE, status(Phase.RUNNING));
         reporter.accepted(reporter.next().orElseThrow().sequence());
         assertThat(reporter.next()).isEmpty();
@@ -53,7 +53,7 @@ class ReporterTest {
     }
 
     @Test
-    void theAnswerToAnOlderBatchCountsForNothing() {
+    void theResponseToAnOlderBatchCountsForNothing() {
         reporter.report(ONE, status(Phase.PREPARING));
         var old = reporter.next().orElseThrow();
         reporter.startOver();
@@ -66,22 +66,22 @@ class ReporterTest {
     }
 
     @Test
-    void whatWasNotAnsweredIsToldAgainAsItIsByNow() {
+    void whatWasNotAcknowledgedIsReportedAgainAsItIsByNow() {
         reporter.report(ONE, status(Phase.PREPARING));
         var lost = reporter.next().orElseThrow();
         reporter.report(ONE, status(Phase.RUNNING));
 
-        reporter.unanswered(lost.sequence());
+        reporter.unacknowledged(lost.sequence());
 
         assertThat(reporter.next().orElseThrow().reports()).containsEntry(ONE, status(Phase.RUNNING));
-        reporter.unanswered(lost.sequence());
+        reporter.unacknowledged(lost.sequence());
         assertThat(reporter.next()).isEmpty();
     }
 
     @Test
-    void theSameStatusAgainIsNoNews() {
+    void theSameStatusAgainIsNoChange() {
         var calls = new AtomicInteger();
-        reporter.onNews(calls::incrementAndGet);
+        reporter.onChange(calls::incrementAndGet);
 
         reporter.report(ONE, status(Phase.RUNNING));
         reporter.report(ONE, status(Phase.RUNNING));

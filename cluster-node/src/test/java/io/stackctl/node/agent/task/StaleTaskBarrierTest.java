@@ -1,7 +1,7 @@
 package io.stackctl.node.agent.task;
 
 import static io.stackctl.fixtures.AssignmentBuilder.task;
-import static io.stackctl.node.agent.WorkerFixture.picture;
+import static io.stackctl.node.agent.WorkerFixture.nodeState;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.Desired;
@@ -26,13 +26,13 @@ class StaleTaskBarrierTest {
     private static final String WAITS = "waiting for stale tasks on this node to stop: task old";
 
     @TempDir
-    Path folder;
+    Path directory;
 
     private WorkerFixture bench;
 
     @BeforeEach
     void open() {
-        bench = new WorkerFixture(folder);
+        bench = new WorkerFixture(directory);
     }
 
     @AfterEach
@@ -47,7 +47,7 @@ class StaleTaskBarrierTest {
     }
 
     private void runOld() {
-        bench.follow(picture(1).with(task("old")));
+        bench.follow(nodeState(1).with(task("old")));
         bench.await("old", Phase.RUNNING);
         bench.engine.hold(Verb.STOP);
     }
@@ -64,30 +64,30 @@ class StaleTaskBarrierTest {
     void aDaemonThatStartsEndsTheOldTaskFirst() {
         runOld();
         bench.restartWorker();
-        bench.worker.resume(picture(1).with(task("old")).build(), Map.of());
-        bench.follow(picture(5).with(task("new")));
+        bench.worker.resume(nodeState(1).with(task("old")).build(), Map.of());
+        bench.follow(nodeState(5).with(task("new")));
         newStartsOnlyAfterOldHasStopped(WAITS);
     }
 
     @Test
-    void aDaemonThatStartsWithoutMemoryEndsStrangersFirst() {
+    void aDaemonThatStartsWithoutMemoryEndsUnknownContainersFirst() {
         runOld();
         bench.restartWorker();
-        bench.follow(picture(5).with(task("new")));
+        bench.follow(nodeState(5).with(task("new")));
         newStartsOnlyAfterOldHasStopped("waiting for this node to check for stale containers");
     }
 
     @Test
     void aNodeThatWasCutOffEndsTheOldTaskFirst() {
         runOld();
-        bench.follow(picture(5).with(task("new")));
+        bench.follow(nodeState(5).with(task("new")));
         newStartsOnlyAfterOldHasStopped(WAITS);
     }
 
     @Test
     void aTaskThatShallStopAndStayForItsLogComesFirstToo() {
         runOld();
-        bench.follow(picture(5).with(task("old").desired(Desired.SHUTDOWN)).with(task("new")));
+        bench.follow(nodeState(5).with(task("old").desired(Desired.SHUTDOWN)).with(task("new")));
         bench.awaitMessage("new", WAITS);
         bench.engine.release(Verb.STOP);
         bench.await("new", Phase.RUNNING);
@@ -97,8 +97,8 @@ class StaleTaskBarrierTest {
     @Test
     void anUpdateWhileTheNodeIsThereWaitsForNothingNorDoesANewSessionInItsMidst() {
         runOld();
-        var update = picture(2).with(task("old").desired(Desired.SHUTDOWN)).with(task("new"));
-        bench.worker.follow(update.build(), Map.of(), false);
+        var update = nodeState(2).with(task("old").desired(Desired.SHUTDOWN)).with(task("new"));
+        bench.worker.apply(update.build(), Map.of(), false);
         bench.await("new", Phase.RUNNING);
 
         bench.follow(update.with(task("newer")));
@@ -109,46 +109,48 @@ class StaleTaskBarrierTest {
     @Test
     void anEngineThatDoesNotStopTheOldTaskDoesNotKeepOthersForEver() {
         bench.close();
-        bench = new WorkerFixture(folder, Duration.ZERO);
-        bench.follow(picture(1).with(task("old").stop("SIGTERM", Duration.ZERO)));
+        bench = new WorkerFixture(directory, Duration.ZERO);
+        bench.follow(nodeState(1).with(task("old").stop("SIGTERM", Duration.ZERO)));
         bench.await("old", Phase.RUNNING);
         bench.engine.hold(Verb.STOP);
-        bench.follow(picture(5).with(task("new")));
+        bench.follow(nodeState(5).with(task("new")));
         bench.await("new", Phase.RUNNING);
         oldIsBeingStopped();
     }
 
     @Test
-    void aTaskThatWasToldToStopBeforeTheNodeWasLostStillComesFirst() {
+    void aTaskThatWasInstructedToStopBeforeTheNodeWasLostStillComesFirst() {
         runOld();
         var session = bench.worker.absence();
         session.over(Limits.HEARTBEAT);
         session.mattered();
-        bench.worker.follow(picture(2).build(), Map.of(), false);
+        bench.worker.apply(nodeState(2).build(), Map.of(), false);
         oldIsBeingStopped();
 
         bench.clock.pass(Duration.ofSeconds(20));
         session.over(Limits.HEARTBEAT);
-        bench.follow(picture(5).with(task("new")));
+        bench.follow(nodeState(5).with(task("new")));
         newStartsOnlyAfterOldHasStopped(WAITS);
     }
 
     @Test
-    void theTimeToStopBeginsWhenTheEngineAnswers() {
+    void theTimeToStopBeginsWhenTheEngineResponds() {
         bench.close();
-        bench = new WorkerFixture(folder, Duration.ZERO);
-        bench.follow(picture(1).with(task("old").stop("SIGTERM", Duration.ZERO)));
+        bench = new WorkerFixture(directory, Duration.ZERO);
+        bench.follow(nodeState(1).with(task("old").stop("SIGTERM", Duration.ZERO)));
         bench.await("old", Phase.RUNNING);
         bench.engine.hold(Verb.STOP);
-        bench.engineAnswers = false;
-        bench.follow(picture(5).with(task("new")));
+        bench.engineResponds = false;
+        bench.follow(nodeState(5).with(task("new")));
         bench.awaitMessage("new", WAITS);
-        int asked = bench.engineAsked.get();
+        int requested = bench.engineQueried.get();
         Await.until(
-                "the timeout expired more than once", WorkerFixture.LIMIT, () -> bench.engineAsked.get() > asked + 10);
+                "the timeout expired more than once",
+                WorkerFixture.LIMIT,
+                () -> bench.engineQueried.get() > requested + 10);
         assertThat(bench.engine.starts("new")).isZero();
 
-        bench.engineAnswers = true;
+        bench.engineResponds = true;
         bench.await("new", Phase.RUNNING);
     }
 }

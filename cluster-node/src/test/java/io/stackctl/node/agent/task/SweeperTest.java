@@ -1,7 +1,7 @@
 package io.stackctl.node.agent.task;
 
 import static io.stackctl.fixtures.AssignmentBuilder.task;
-import static io.stackctl.node.agent.WorkerFixture.picture;
+import static io.stackctl.node.agent.WorkerFixture.nodeState;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.Phase;
@@ -18,24 +18,24 @@ import org.junit.jupiter.api.io.TempDir;
 
 class SweeperTest {
     @TempDir
-    Path folder;
+    Path directory;
 
     @Test
     void aClosedSweeperRemovesNothingOfTheWorkerThatComesAfterIt() throws InterruptedException {
-        try (var bench = new WorkerFixture(folder)) {
-            bench.follow(picture(1).with(task("t1")));
+        try (var bench = new WorkerFixture(directory)) {
+            bench.follow(nodeState(1).with(task("t1")));
             bench.await("t1", Phase.RUNNING);
-            var asked = new CountDownLatch(1);
+            var requested = new CountDownLatch(1);
             // The sweeper is closed after it has listed the containers, but before it removes the unknown ones.
-            var sweeper = new Sweeper(bench.tools(), () -> {
+            var sweeper = new Sweeper(bench.context(), () -> {
                 Thread.currentThread().interrupt();
-                asked.countDown();
+                requested.countDown();
                 return new TreeSet<>();
             });
             sweeper.start();
             sweeper.allow();
             sweeper.sweepSoon();
-            assertThat(asked.await(WorkerFixture.LIMIT.toSeconds(), TimeUnit.SECONDS))
+            assertThat(requested.await(WorkerFixture.LIMIT.toSeconds(), TimeUnit.SECONDS))
                     .isTrue();
 
             sweeper.close();
@@ -46,10 +46,10 @@ class SweeperTest {
 
     @Test
     void aContainerOfNoTaskGoes() {
-        try (var bench = new WorkerFixture(folder)) {
-            bench.follow(picture(1).with(task("t1")));
+        try (var bench = new WorkerFixture(directory)) {
+            bench.follow(nodeState(1).with(task("t1")));
             bench.await("t1", Phase.RUNNING);
-            var sweeper = new Sweeper(bench.tools(), TreeSet::new);
+            var sweeper = new Sweeper(bench.context(), TreeSet::new);
             sweeper.start();
             sweeper.allow();
             sweeper.sweepSoon();
@@ -63,10 +63,10 @@ class SweeperTest {
     }
 
     @Test
-    void networksAreMadeWhileTheEngineIsSlowToListThem() throws Exception {
-        try (var bench = new WorkerFixture(folder)) {
-            var networks = bench.tools().networks();
-            networks.want(picture(1).network("shop", "10.1.0.0/24").build().networks());
+    void networksAreCreatedWhileTheEngineIsSlowToListThem() throws Exception {
+        try (var bench = new WorkerFixture(directory)) {
+            var networks = bench.context().networks();
+            networks.want(nodeState(1).network("shop", "10.1.0.0/24").build().networks());
             bench.engine.hold(Verb.LIST);
             var sweep = new FutureTask<>(() -> {
                 networks.sweep();

@@ -1,7 +1,7 @@
 package io.stackctl.node.agent.task;
 
 import static io.stackctl.fixtures.AssignmentBuilder.task;
-import static io.stackctl.node.agent.WorkerFixture.picture;
+import static io.stackctl.node.agent.WorkerFixture.nodeState;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.Bytes;
@@ -33,13 +33,13 @@ class TaskFilesTest {
     private static final ContentKey PASSWORD = new ContentKey(Kind.SECRET, "s1");
 
     @TempDir
-    Path folder;
+    Path directory;
 
     private WorkerFixture bench;
 
     @BeforeEach
     void open() {
-        bench = new WorkerFixture(folder);
+        bench = new WorkerFixture(directory);
     }
 
     @AfterEach
@@ -70,7 +70,7 @@ class TaskFilesTest {
     @Test
     void whatIsNoTemplateStaysAsItIs() throws IOException {
         bench.follow(
-                picture(1)
+                nodeState(1)
                         .with(container("1").file(APP, file("app.conf", "/app.conf", Optional.empty())))
                         .build(),
                 Map.of(APP, bytes("{{ .Task.Slot }}")));
@@ -92,7 +92,7 @@ class TaskFilesTest {
                 "{{ index (secret \"password\") 9 }} ~ golang ~ line 2: error calling index: can't index item of this type",
                 "{{ . }} ~ jinja ~ unrecognized template type jinja",
             })
-    void aTemplateThatFailsRejectsTheTaskAndSaysWhy(String template, String driver, String reason) {
+    void aTemplateThatFailsRejectsTheTaskAndReportsWhy(String template, String driver, String reason) {
         follow("x\n" + template, driver);
 
         assertThat(bench.await("t1", Phase.REJECTED).error())
@@ -103,7 +103,7 @@ class TaskFilesTest {
 
     private void follow(String template, String driver) {
         bench.follow(
-                picture(1)
+                nodeState(1)
                         .with(container("1")
                                 .file(APP, file("app", "/app.conf", Optional.of(driver)))
                                 .file(PASSWORD, file("password", "password", Optional.empty())))

@@ -2,7 +2,7 @@ package io.stackctl.node.agent.task;
 
 import static io.stackctl.fixtures.AssignmentBuilder.task;
 import static io.stackctl.node.agent.WorkerFixture.LIMIT;
-import static io.stackctl.node.agent.WorkerFixture.picture;
+import static io.stackctl.node.agent.WorkerFixture.nodeState;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.Bytes;
@@ -34,7 +34,7 @@ class TaskHooksTest {
     private static final String SECOND = "web.1.t1.pre-start-2";
 
     @TempDir
-    Path folder;
+    Path directory;
 
     private WorkerFixture bench;
 
@@ -43,7 +43,7 @@ class TaskHooksTest {
 
     @BeforeEach
     void open() {
-        bench = new WorkerFixture(folder);
+        bench = new WorkerFixture(directory);
         bench.engine.onExec(order ->
                 new Execution(executed.computeIfAbsent(order.command().getFirst(), _ -> new CompletableFuture<>())));
     }
@@ -56,7 +56,7 @@ class TaskHooksTest {
     @Test
     void preStartHooksRunInOrderAndOnceAcrossADaemonRestart() throws Exception {
         var task = with(new Hooks(hooks("migrate", "seed"), List.of(), List.of()));
-        bench.follow(picture(1).with(task));
+        bench.follow(nodeState(1).with(task));
         bench.awaitMessage("t1", "pre_start hook 1");
         var main = bench.engine.of("t1").orElseThrow();
         var definition = bench.engine.definitionNamed(FIRST);
@@ -68,7 +68,7 @@ class TaskHooksTest {
         bench.engine.exitNamed(FIRST, 0);
         bench.awaitMessage("t1", "pre_start hook 2");
         bench.restartWorker();
-        bench.follow(picture(1).with(task));
+        bench.follow(nodeState(1).with(task));
         bench.awaitMessage("t1", "pre_start hook 2");
         assertThat(bench.engine.inspect(FIRST).orElseThrow().condition()).isEqualTo(ContainerState.Condition.EXITED);
         assertThat(bench.engine.starts("t1")).isZero();
@@ -80,7 +80,7 @@ class TaskHooksTest {
 
     @Test
     void aFailedPreStartHookFailsTheTaskBeforeItsProcessStarts() {
-        bench.follow(picture(1).with(with(new Hooks(hooks("migrate"), List.of(), List.of()))));
+        bench.follow(nodeState(1).with(with(new Hooks(hooks("migrate"), List.of(), List.of()))));
         bench.awaitMessage("t1", "pre_start hook 1");
         bench.engine.exitNamed(FIRST, 3);
         assertThat(bench.await("t1", Phase.FAILED).error()).contains("pre_start hook 1 exited with code 3");
@@ -90,16 +90,16 @@ class TaskHooksTest {
     @Test
     void stoppingATaskEndsItsRunningPreStartHook() throws Exception {
         var task = with(new Hooks(hooks("migrate"), List.of(), List.of()));
-        bench.follow(picture(1).with(task));
+        bench.follow(nodeState(1).with(task));
         bench.awaitMessage("t1", "pre_start hook 1");
-        bench.follow(picture(2).with(task.desired(Desired.SHUTDOWN)));
+        bench.follow(nodeState(2).with(task.desired(Desired.SHUTDOWN)));
         bench.await("t1", Phase.SHUTDOWN);
         assertThat(bench.engine.inspect(FIRST)).isEmpty();
     }
 
     @Test
     void aTaskRunsOnlyAfterItsPostStartHooks() {
-        bench.follow(picture(1).with(with(new Hooks(List.of(), hooks("one", "two"), List.of()))));
+        bench.follow(nodeState(1).with(with(new Hooks(List.of(), hooks("one", "two"), List.of()))));
         execution("one").complete(0);
         var last = execution("two");
         assertThat(bench.status("t1").orElseThrow().phase()).isEqualTo(Phase.STARTING);
@@ -109,7 +109,7 @@ class TaskHooksTest {
 
     @Test
     void aFailedPostStartHookStopsTheTask() {
-        bench.follow(picture(1).with(with(new Hooks(List.of(), hooks("one", "two"), List.of()))));
+        bench.follow(nodeState(1).with(with(new Hooks(List.of(), hooks("one", "two"), List.of()))));
         execution("one").complete(2);
         assertThat(bench.await("t1", Phase.FAILED).error()).contains("post_start hook 1 exited with code 2: output");
         assertThat(condition()).isEqualTo(ContainerState.Condition.EXITED);
@@ -137,9 +137,9 @@ class TaskHooksTest {
     }
 
     private void stop(AssignmentBuilder task) {
-        bench.follow(picture(1).with(task));
+        bench.follow(nodeState(1).with(task));
         bench.await("t1", Phase.RUNNING);
-        bench.follow(picture(2).with(task.desired(Desired.SHUTDOWN)));
+        bench.follow(nodeState(2).with(task.desired(Desired.SHUTDOWN)));
     }
 
     private ContainerState.Condition condition() {

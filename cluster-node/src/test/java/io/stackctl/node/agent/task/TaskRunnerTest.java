@@ -1,7 +1,7 @@
 package io.stackctl.node.agent.task;
 
 import static io.stackctl.fixtures.AssignmentBuilder.task;
-import static io.stackctl.node.agent.WorkerFixture.picture;
+import static io.stackctl.node.agent.WorkerFixture.nodeState;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.Desired;
@@ -33,13 +33,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class TaskRunnerTest {
     @TempDir
-    Path folder;
+    Path directory;
 
     private WorkerFixture bench;
 
     @BeforeEach
     void open() {
-        bench = new WorkerFixture(folder);
+        bench = new WorkerFixture(directory);
     }
 
     @AfterEach
@@ -49,7 +49,8 @@ class TaskRunnerTest {
 
     @Test
     void aTaskRunsOnceItsContainerWasStarted() {
-        bench.follow(picture(1).network("front", "10.0.1.0/24").with(task("t1").on("front", "10.0.1.5")));
+        bench.follow(
+                nodeState(1).network("front", "10.0.1.0/24").with(task("t1").on("front", "10.0.1.5")));
 
         var status = bench.await("t1", Phase.RUNNING);
 
@@ -61,20 +62,20 @@ class TaskRunnerTest {
 
     @Test
     void aTaskWantedReadyHasAContainerThatIsNotStarted() {
-        bench.follow(picture(1).with(task("t1").desired(Desired.READY)));
+        bench.follow(nodeState(1).with(task("t1").desired(Desired.READY)));
 
         bench.await("t1", Phase.READY);
         assertThat(bench.engine.of("t1").orElseThrow().condition()).isEqualTo(Condition.CREATED);
 
-        bench.follow(picture(2).with(task("t1")));
+        bench.follow(nodeState(2).with(task("t1")));
 
         bench.await("t1", Phase.RUNNING);
     }
 
     @Test
-    void whatTheEngineCannotDoIsSaidOfTheTaskToItsEnd() {
+    void whatTheEngineCannotDoIsReportedForTheTaskToItsEnd() {
         bench.engine.warn("Memory limit discarded.");
-        bench.follow(picture(1).with(task("t1")));
+        bench.follow(nodeState(1).with(task("t1")));
 
         assertThat(bench.await("t1", Phase.RUNNING).warnings()).containsExactly("Memory limit discarded.");
         bench.engine.exit("t1", 1);
@@ -83,7 +84,7 @@ class TaskRunnerTest {
 
     @Test
     void exitCodeZeroCompletesATask() {
-        bench.follow(picture(1).with(task("t1")));
+        bench.follow(nodeState(1).with(task("t1")));
         bench.await("t1", Phase.RUNNING);
 
         bench.engine.exit("t1", 0);
@@ -92,8 +93,8 @@ class TaskRunnerTest {
     }
 
     @Test
-    void anotherExitCodeFailsItAndIsTold() {
-        bench.follow(picture(1).with(task("t1")));
+    void anotherExitCodeFailsItAndIsReported() {
+        bench.follow(nodeState(1).with(task("t1")));
         bench.await("t1", Phase.RUNNING);
 
         bench.engine.exit("t1", 137);
@@ -106,7 +107,7 @@ class TaskRunnerTest {
 
     @Test
     void aTaskWithAHealthCheckRunsWhenItIsFirstHealthy() {
-        bench.follow(picture(1).with(task("t1").checked()));
+        bench.follow(nodeState(1).with(task("t1").checked()));
         bench.await("t1", Phase.STARTING);
         Await.until("the container was started", WorkerFixture.LIMIT, () -> bench.engine.starts("t1") == 1);
 
@@ -117,7 +118,7 @@ class TaskRunnerTest {
 
     @Test
     void anUnhealthyContainerIsStoppedAndTheTaskFailsWithTheOutputOfTheCheck() {
-        bench.follow(picture(1).with(task("t1").checked()));
+        bench.follow(nodeState(1).with(task("t1").checked()));
         Await.until("the container was started", WorkerFixture.LIMIT, () -> bench.engine.starts("t1") == 1);
         bench.engine.health("t1", Health.HEALTHY, "ok");
         bench.await("t1", Phase.RUNNING);
@@ -159,7 +160,7 @@ class TaskRunnerTest {
     }
 
     private void startInProject(Restart.Condition condition, int attempts) {
-        bench.follow(picture(1)
+        bench.follow(nodeState(1)
                 .with(task("t1").checked().inProject(new Restart(condition, Duration.ZERO, attempts, Duration.ZERO))));
         Await.until("the container was started", WorkerFixture.LIMIT, () -> bench.engine.starts("t1") == 1);
     }
@@ -175,14 +176,14 @@ class TaskRunnerTest {
     void anAbsentImageIsPulled() {
         bench.engine.offerImage("app:2");
 
-        bench.follow(picture(1).with(task("t1").image("app:2")));
+        bench.follow(nodeState(1).with(task("t1").image("app:2")));
 
         bench.await("t1", Phase.RUNNING);
     }
 
     @Test
-    void anImageThatCannotBeHadRejectsTheTaskWithTheEnginesWords() {
-        bench.follow(picture(1).with(task("t1").image("nowhere:1")));
+    void anImageThatCannotBeHadRejectsTheTaskWithTheEnginesMessage() {
+        bench.follow(nodeState(1).with(task("t1").image("nowhere:1")));
 
         var status = bench.await("t1", Phase.REJECTED);
         assertThat(status.error()).contains("cannot pull image nowhere:1: pull access denied for nowhere:1");
@@ -192,10 +193,10 @@ class TaskRunnerTest {
     @Test
     void aTaskThatIsPullingCanBeStopped() {
         bench.engine.hold(Verb.PULL);
-        bench.follow(picture(1).with(task("t1").image("app:2")));
+        bench.follow(nodeState(1).with(task("t1").image("app:2")));
         bench.awaitMessage("t1", "pulling image app:2");
 
-        bench.follow(picture(2).with(task("t1").image("app:2").desired(Desired.SHUTDOWN)));
+        bench.follow(nodeState(2).with(task("t1").image("app:2").desired(Desired.SHUTDOWN)));
 
         bench.await("t1", Phase.SHUTDOWN);
         bench.engine.release(Verb.PULL);
@@ -203,10 +204,10 @@ class TaskRunnerTest {
 
     @Test
     void shutdownStopsTheContainerAndKeepsIt() {
-        bench.follow(picture(1).with(task("t1")));
+        bench.follow(nodeState(1).with(task("t1")));
         bench.await("t1", Phase.RUNNING);
 
-        bench.follow(picture(2).with(task("t1").desired(Desired.SHUTDOWN)));
+        bench.follow(nodeState(2).with(task("t1").desired(Desired.SHUTDOWN)));
 
         var status = bench.await("t1", Phase.SHUTDOWN);
         assertThat(status.message()).isEqualTo("shutdown");
@@ -216,19 +217,19 @@ class TaskRunnerTest {
 
     @Test
     void removalTakesContainerAndFilesAway() {
-        bench.follow(picture(1).with(task("t1")));
+        bench.follow(nodeState(1).with(task("t1")));
         bench.await("t1", Phase.RUNNING);
 
-        bench.follow(picture(2).with(task("t1").desired(Desired.REMOVE)));
+        bench.follow(nodeState(2).with(task("t1").desired(Desired.REMOVE)));
 
         bench.await("t1", Phase.SHUTDOWN);
         bench.awaitGone("t1");
     }
 
     @Test
-    void anEngineThatDoesNotAnswerIsWaitedForAndTheTaskSaysSo() {
+    void anEngineThatDoesNotRespondIsWaitedForAndTheTaskReportsIt() {
         bench.engine.goDown("connection refused");
-        bench.follow(picture(1).with(task("t1")));
+        bench.follow(nodeState(1).with(task("t1")));
 
         var waiting = bench.awaitMessage("t1", "cannot reach the Docker Engine at fake: connection refused");
         assertThat(waiting.phase()).isLessThan(Phase.READY);
@@ -242,8 +243,8 @@ class TaskRunnerTest {
     }
 
     @Test
-    void aRunningTaskSaysStartedAgainAfterTheEngineWasAway() {
-        bench.follow(picture(1).with(task("t1")));
+    void aRunningTaskReportsStartedAgainAfterTheEngineWasUnreachable() {
+        bench.follow(nodeState(1).with(task("t1")));
         bench.await("t1", Phase.RUNNING);
         bench.engine.fail(Verb.INSPECT, new RuntimeFailure(Kind.UNREACHABLE, "away"));
         bench.engine.health("t1", Health.NONE, "");
@@ -255,12 +256,12 @@ class TaskRunnerTest {
     }
 
     @Test
-    void whatWasMissedWhileTheEngineWasAwayIsFoundWhenItIsBack() {
-        bench.follow(picture(1).with(task("t1")));
+    void whatWasMissedWhileTheEngineWasUnreachableIsFoundWhenItIsBack() {
+        bench.follow(nodeState(1).with(task("t1")));
         bench.await("t1", Phase.RUNNING);
 
         bench.engine.goDown("restarting");
-        bench.engine.exitUnheard("t1", 1);
+        bench.engine.exitWithoutEvent("t1", 1);
         bench.engine.comeBack();
 
         bench.await("t1", Phase.FAILED);
@@ -271,7 +272,7 @@ class TaskRunnerTest {
         bench.engine.failNext(Verb.CREATE, new RuntimeFailure(Kind.BROKEN, "device busy"));
         bench.engine.failNext(Verb.CREATE, new RuntimeFailure(Kind.BROKEN, "device busy"));
 
-        bench.follow(picture(1).with(task("t1")));
+        bench.follow(nodeState(1).with(task("t1")));
 
         bench.await("t1", Phase.RUNNING);
     }
@@ -282,7 +283,7 @@ class TaskRunnerTest {
             bench.engine.failNext(Verb.CREATE, new RuntimeFailure(Kind.BROKEN, "disk full"));
         }
 
-        bench.follow(picture(1).with(task("t1")));
+        bench.follow(nodeState(1).with(task("t1")));
 
         assertThat(bench.await("t1", Phase.REJECTED).error()).contains("disk full");
     }
@@ -293,7 +294,7 @@ class TaskRunnerTest {
             bench.engine.failNext(Verb.PULL, new RuntimeFailure(Kind.BROKEN, "dial tcp: connection refused"));
         }
 
-        bench.follow(picture(1).with(task("t1").image("app:2")));
+        bench.follow(nodeState(1).with(task("t1").image("app:2")));
 
         assertThat(bench.await("t1", Phase.REJECTED).error())
                 .contains("cannot pull image app:2: dial tcp: connection refused");
@@ -303,7 +304,7 @@ class TaskRunnerTest {
     void aStartThatFailsIsNotTriedTwice() {
         bench.engine.failNext(Verb.START, new RuntimeFailure(Kind.BROKEN, "port is already allocated"));
 
-        bench.follow(picture(1).with(task("t1")));
+        bench.follow(nodeState(1).with(task("t1")));
 
         assertThat(bench.await("t1", Phase.FAILED).error())
                 .contains("starting container failed: port is already allocated");
@@ -314,7 +315,7 @@ class TaskRunnerTest {
     void aBindSourceThatIsNotThereFailsTheTaskAtItsStart() {
         bench.missingPaths.add(Path.of("/data/absent"));
 
-        bench.follow(picture(1)
+        bench.follow(nodeState(1)
                 .with(task("t1").mount(new MountSpec.Bind("/data/absent", "/data", false, Optional.empty(), false))));
 
         assertThat(bench.await("t1", Phase.FAILED).error())
@@ -323,7 +324,7 @@ class TaskRunnerTest {
 
     @Test
     void aRelativeTargetRejectsTheTask() {
-        bench.follow(picture(1).with(task("t1").mount(new MountSpec.Tmpfs("data", false, 0, Optional.empty()))));
+        bench.follow(nodeState(1).with(task("t1").mount(new MountSpec.Tmpfs("data", false, 0, Optional.empty()))));
 
         assertThat(bench.await("t1", Phase.REJECTED).error())
                 .contains("invalid mount target, must be an absolute path: data");
@@ -331,28 +332,29 @@ class TaskRunnerTest {
 
     @Test
     void aTaskWaitsForTheNetworkThatItIsOn() {
-        bench.follow(picture(1).with(task("t1").on("front", "10.0.1.5")));
+        bench.follow(nodeState(1).with(task("t1").on("front", "10.0.1.5")));
         bench.awaitMessage("t1", "waiting for network front");
 
-        bench.follow(picture(2).network("front", "10.0.1.0/24").with(task("t1").on("front", "10.0.1.5")));
+        bench.follow(
+                nodeState(2).network("front", "10.0.1.0/24").with(task("t1").on("front", "10.0.1.5")));
 
         bench.await("t1", Phase.RUNNING);
     }
 
     @Test
-    void portsOfTheNodeAreTold() {
+    void portsOfTheNodeAreReported() {
         var port =
                 new PortSpec(80, Optional.of(8080), PortSpec.Protocol.TCP, PortSpec.PublishMode.HOST, Optional.empty());
 
-        bench.follow(picture(1).with(task("t1").port(port)));
+        bench.follow(nodeState(1).with(task("t1").port(port)));
 
         assertThat(bench.await("t1", Phase.RUNNING).hostPorts())
                 .containsExactly(new Status.HostPort(80, 8080, PortSpec.Protocol.TCP));
     }
 
     @Test
-    void aContainerThatSomebodyRemovedFailsItsTask() {
-        bench.follow(picture(1).with(task("t1")));
+    void aContainerThatAnotherProcessRemovedFailsItsTask() {
+        bench.follow(nodeState(1).with(task("t1")));
         bench.await("t1", Phase.RUNNING);
 
         bench.engine.vanish("t1");
@@ -383,7 +385,7 @@ class TaskRunnerTest {
                 false,
                 Optional.empty());
 
-        bench.follow(picture(1)
+        bench.follow(nodeState(1)
                 .with(task("t1")
                         .naming(naming)
                         .command(environment)
@@ -404,11 +406,11 @@ class TaskRunnerTest {
     }
 
     @Test
-    void aTemplateThatAsksForSomethingUnknownRejectsTheTask() {
+    void aTemplateThatRequestsSomethingUnknownRejectsTheTask() {
         var naming = new Naming(
                 Optional.of("{{.Node.Colour}}"), Optional.empty(), List.of(), List.of(), List.of(), List.of());
 
-        bench.follow(picture(1).with(task("t1").naming(naming)));
+        bench.follow(nodeState(1).with(task("t1").naming(naming)));
 
         assertThat(bench.await("t1", Phase.REJECTED).error().orElseThrow())
                 .startsWith("cannot expand template {{.Node.Colour}}");

@@ -11,19 +11,20 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class TaskStatusTrackerTest {
-    private final List<Status> told = new ArrayList<>();
-    private final TaskStatusTracker account = new TaskStatusTracker(() -> Instant.EPOCH, told::add, Optional.empty());
+    private final List<Status> reported = new ArrayList<>();
+    private final TaskStatusTracker account =
+            new TaskStatusTracker(() -> Instant.EPOCH, reported::add, Optional.empty());
 
     @Test
     void aTaskThatLivesOnAfterFailuresOfItsEngineServesAgainWhateverElseIsWrongWithIt() {
         account.is(Status.of(Phase.RUNNING, Instant.EPOCH, "started"));
-        account.complains(Optional.of("nothing in the container is listening on port 80"));
+        account.setError(Optional.of("nothing in the container is listening on port 80"));
         var complaining = account.status();
 
-        account.hindered("cannot reach the Docker Engine");
+        account.blocked("cannot reach the Docker Engine");
         account.is(account.status().halt());
         account.recovered();
         assertThat(account.status()).isEqualTo(complaining);
-        assertThat(told.getLast().halted()).isFalse();
+        assertThat(reported.getLast().halted()).isFalse();
     }
 }

@@ -279,7 +279,7 @@ final class CallExamples {
                 named(CommandsGrpc.getExecMethod(), DEPLOY, start(task().addCommand("sh"))),
                 named(CommandsGrpc.getExecMethod(), DEPLOY, start(task().setTake("/"))),
                 named(CommandsGrpc.getExecMethod(), DEPLOY, start(task().setPut("/"))),
-                named(CommandsGrpc.getExecMethod(), DEPLOY, start(task().setLook("/"))),
+                named(CommandsGrpc.getExecMethod(), DEPLOY, start(task().setStatPath("/"))),
                 named(
                         CommandsGrpc.getExecMethod(),
                         DEPLOY,

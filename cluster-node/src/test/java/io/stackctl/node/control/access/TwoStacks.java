@@ -34,7 +34,7 @@ import io.stackctl.wire.proto.CreateNetworkRequest;
 import io.stackctl.wire.proto.CreateServiceRequest;
 import io.stackctl.wire.proto.IssueClientCertificateRequest;
 import io.stackctl.wire.proto.NetworkSpecMessage;
-import io.stackctl.wire.proto.ServiceConductMessage;
+import io.stackctl.wire.proto.ServiceOptionsMessage;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -139,7 +139,7 @@ final class TwoStacks implements AutoCloseable {
                 .setRequestId(UUID.randomUUID().toString())
                 .setSpec(SpecCodec.toMessage(NewService.of(stack + "_x", "app:1")).toBuilder()
                         .addLabels(Pairs.message(Namespace.LABEL, stack)))
-                .setConduct(ServiceConductMessage.newBuilder().setAllowPending(true))
+                .setOptions(ServiceOptionsMessage.newBuilder().setAllowPending(true))
                 .build();
     }
 

@@ -25,57 +25,57 @@ final class StackLocksTest {
     private final StackLocks locks = new StackLocks(() -> term, clock);
 
     @Test
-    void aStackHasOneHolderAndTheOthersComeInTheOrderInWhichTheyAsked() throws StatusException {
+    void aStackHasOneHolderAndTheOthersComeInTheOrderOfTheirRequests() throws StatusException {
         var first = claim("ann", "demo");
         var second = claim("bob", "demo");
         var third = claim("cid", "demo");
-        assertThat(locks.standing(first)).isEqualTo(new ClaimStatus.Granted());
-        assertThat(locks.standing(second)).isEqualTo(waitsFor("ann", "demo"));
+        assertThat(locks.status(first)).isEqualTo(new ClaimStatus.Granted());
+        assertThat(locks.status(second)).isEqualTo(waitsFor("ann", "demo"));
         locks.end(first);
-        assertThat(locks.standing(first)).isEqualTo(new ClaimStatus.Over());
-        assertThat(locks.standing(second)).isEqualTo(new ClaimStatus.Granted());
-        assertThat(locks.standing(third)).isEqualTo(waitsFor("bob", "demo"));
+        assertThat(locks.status(first)).isEqualTo(new ClaimStatus.Over());
+        assertThat(locks.status(second)).isEqualTo(new ClaimStatus.Granted());
+        assertThat(locks.status(third)).isEqualTo(waitsFor("bob", "demo"));
     }
 
     @Test
     void stacksHaveNothingToDoWithOneAnother() throws StatusException {
-        assertThat(locks.standing(claim("ann", "demo"))).isEqualTo(new ClaimStatus.Granted());
-        assertThat(locks.standing(claim("bob", "shop"))).isEqualTo(new ClaimStatus.Granted());
+        assertThat(locks.status(claim("ann", "demo"))).isEqualTo(new ClaimStatus.Granted());
+        assertThat(locks.status(claim("bob", "shop"))).isEqualTo(new ClaimStatus.Granted());
     }
 
     @Test
     void clientsWithSeveralStacksEachNeverWaitForOneAnother() throws StatusException {
         var ann = claim("ann", "a", "b");
         var bob = claim("bob", "b", "a");
-        assertThat(locks.standing(ann)).isEqualTo(new ClaimStatus.Granted());
+        assertThat(locks.status(ann)).isEqualTo(new ClaimStatus.Granted());
         locks.end(ann);
-        assertThat(locks.standing(bob)).isEqualTo(new ClaimStatus.Granted());
+        assertThat(locks.status(bob)).isEqualTo(new ClaimStatus.Granted());
     }
 
     @Test
-    void nobodyIsOvertakenByOneWhoWantsLess() throws StatusException {
+    void nothingIsOvertakenByAClientThatWantsLess() throws StatusException {
         var ann = claim("ann", "a");
         var bob = claim("bob", "a", "b");
         var cid = claim("cid", "b");
-        assertThat(locks.standing(cid)).isEqualTo(waitsFor("bob", "b"));
+        assertThat(locks.status(cid)).isEqualTo(waitsFor("bob", "b"));
         locks.end(bob);
-        assertThat(locks.standing(cid)).isEqualTo(new ClaimStatus.Granted());
-        assertThat(locks.standing(ann)).isEqualTo(new ClaimStatus.Granted());
+        assertThat(locks.status(cid)).isEqualTo(new ClaimStatus.Granted());
+        assertThat(locks.status(ann)).isEqualTo(new ClaimStatus.Granted());
     }
 
     @Test
-    void aHolderIsToldSinceItHasTheLockNotSinceItAsked() throws StatusException {
+    void aHolderIsShownSinceItGotTheLockNotSinceItsRequest() throws StatusException {
         var ann = claim("ann", "demo");
         var bob = claim("bob", "demo");
         var cid = claim("cid", "demo");
         now = NOW.plusSeconds(60);
         locks.end(ann);
-        assertThat(locks.standing(bob)).isEqualTo(new ClaimStatus.Granted());
-        assertThat(locks.standing(cid)).isEqualTo(new ClaimStatus.Waits(new LockHolder("demo", "bob", "deploy", now)));
+        assertThat(locks.status(bob)).isEqualTo(new ClaimStatus.Granted());
+        assertThat(locks.status(cid)).isEqualTo(new ClaimStatus.Waits(new LockHolder("demo", "bob", "deploy", now)));
     }
 
     @Test
-    void aWriteWithTheTokenOfOneWhoStillWaitsIsRefused() throws StatusException {
+    void aWriteWithTheTokenOfAClientThatStillWaitsIsRefused() throws StatusException {
         var ann = claim("ann", "demo");
         var bob = claim("bob", "demo");
         locks.write(stacks("demo"), ann.token(), "ann", "deploy").close();
@@ -93,31 +93,31 @@ final class StackLocksTest {
     }
 
     @Test
-    void aWriteWithoutAClaimIsOneUntilItIsAnswered() throws StatusException {
+    void aWriteWithoutAClaimIsOneUntilItGetsAResponse() throws StatusException {
         var writing = locks.write(stacks("demo"), "", "ann", "deploy");
         var bob = claim("bob", "demo");
-        assertThat(locks.standing(bob)).isEqualTo(waitsFor("ann", "demo"));
+        assertThat(locks.status(bob)).isEqualTo(waitsFor("ann", "demo"));
         writing.close();
-        assertThat(locks.standing(bob)).isEqualTo(new ClaimStatus.Granted());
+        assertThat(locks.status(bob)).isEqualTo(new ClaimStatus.Granted());
     }
 
     @Test
     void inAnotherTermTheLocksOfThisOneAreGone() throws StatusException {
         var ann = claim("ann", "demo");
         term = OptionalLong.of(2);
-        assertThat(locks.standing(ann)).isEqualTo(new ClaimStatus.Over());
-        assertThat(locks.standing(claim("bob", "demo"))).isEqualTo(new ClaimStatus.Granted());
+        assertThat(locks.status(ann)).isEqualTo(new ClaimStatus.Over());
+        assertThat(locks.status(claim("bob", "demo"))).isEqualTo(new ClaimStatus.Granted());
     }
 
     @Test
-    void aClientThatAsksAgainHasTheLockThatItHad() throws StatusException {
+    void aClientThatRetriesHasTheLockThatItHad() throws StatusException {
         var before = claim("ann", "demo");
         var bob = claim("bob", "demo");
         var again = locks.claim(before.token(), stacks("demo"), "ann", "deploy");
-        assertThat(locks.standing(before)).isEqualTo(new ClaimStatus.Over());
+        assertThat(locks.status(before)).isEqualTo(new ClaimStatus.Over());
         locks.end(before);
-        assertThat(locks.standing(again)).isEqualTo(new ClaimStatus.Granted());
-        assertThat(locks.standing(bob)).isEqualTo(waitsFor("ann", "demo"));
+        assertThat(locks.status(again)).isEqualTo(new ClaimStatus.Granted());
+        assertThat(locks.status(bob)).isEqualTo(waitsFor("ann", "demo"));
     }
 
     @Test

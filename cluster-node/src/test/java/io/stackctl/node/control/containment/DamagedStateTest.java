@@ -36,7 +36,7 @@ final class DamagedStateTest {
     private static final NodeId NODE = new NodeId("n1");
 
     private final Quarantines quarantines = new Quarantines(InstantSource.system(), () -> {});
-    private final ContainedNodeStates pictures = new ContainedNodeStates(quarantines);
+    private final ContainedNodeStates nodeStates = new ContainedNodeStates(quarantines);
     private final ClusterState intact = ClusterState.EMPTY.with(service("good")).with(service("bad"));
     private final ClusterState damaged = intact.with(new Change.RemoveSpec(key("bad")));
 
@@ -47,22 +47,22 @@ final class DamagedStateTest {
 
     @Test
     void theNodeKeepsAllItsTasksAndOnlyALeaderQuarantines() {
-        var tasks = pictures.of(damaged).orElseThrow().picture(NODE).tasks().values();
+        var tasks = nodeStates.of(damaged).orElseThrow().picture(NODE).tasks().values();
 
         assertThat(tasks).map(task -> task.spec().name()).containsExactly("bad", "good");
         assertThat(tasks).allMatch(task -> task.desired() == Desired.RUNNING);
         assertThat(quarantines.workloads()).isEmpty();
 
         quarantines.startLeading();
-        pictures.reportFailing(damaged);
+        nodeStates.reportFailing(damaged);
         assertThat(quarantines.workloads()).containsExactly(new Workload.OfService(new ServiceId("bad")));
     }
 
     @Test
     void theNextTransactionAfterARepairRestoresTheAssignment() {
-        var partial = pictures.of(damaged).orElseThrow();
+        var partial = nodeStates.of(damaged).orElseThrow();
 
-        var repaired = pictures.next(partial, intact, List.of()).orElseThrow();
+        var repaired = nodeStates.next(partial, intact, List.of()).orElseThrow();
 
         assertThat(repaired.picture(NODE)).isEqualTo(Pictures.of(intact).picture(NODE));
     }
@@ -73,7 +73,7 @@ final class DamagedStateTest {
         quarantines.changed(
                 new Workload.OfService(new ServiceId("bad")), damaged.revision().next());
 
-        var _ = pictures.of(damaged);
+        var _ = nodeStates.of(damaged);
 
         assertThat(quarantines.workloads()).isEmpty();
     }

@@ -24,19 +24,19 @@ class EventLogTest {
     private ClusterState state = ClusterState.EMPTY;
 
     @Test
-    void aClientGoesOnBehindTheLastEventThatItHas() throws InterruptedException {
+    void aClientContinuesBehindTheLastEventThatItHas() throws InterruptedException {
         join("a", BEGIN);
         join("b", BEGIN);
         join("c", BEGIN);
         var second = log.read(0, Duration.ZERO).events().get(1);
-        long number = log.behind(second.revision().value(), second.ordinal());
+        long number = log.firstAfter(second.revision().value(), second.ordinal());
         assertThat(names(number)).containsExactly("c");
-        assertThat(names(log.behind(0, 0))).containsExactly("a", "b", "c");
+        assertThat(names(log.firstAfter(0, 0))).containsExactly("a", "b", "c");
         assertThat(names(log.end())).isEmpty();
     }
 
     @Test
-    void whatIsOlderThanAnHourIsForgottenAndWhoeverWantsItLearnsHowMuch() throws InterruptedException {
+    void whatIsOlderThanAnHourIsForgottenAndAClientThatWantsItLearnsHowMuch() throws InterruptedException {
         for (int i = 0; i < 600; i++) {
             join("old" + i, BEGIN);
         }

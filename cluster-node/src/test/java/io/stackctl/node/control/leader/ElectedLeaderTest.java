@@ -13,28 +13,28 @@ import org.junit.jupiter.api.Test;
 class ElectedLeaderTest {
     private static final NodeId SELF = new NodeId("m1");
     private static final NodeId OTHER = new NodeId("m2");
-    private static final int LOOKS = 3;
+    private static final int CHECKS = 3;
 
-    private final AtomicInteger looks = new AtomicInteger();
+    private final AtomicInteger checks = new AtomicInteger();
 
     /** Reports no leader for the first few polls, and then the winner. */
     private Supplier<Optional<NodeId>> elected(NodeId winner) {
-        return () -> looks.incrementAndGet() > LOOKS ? Optional.of(winner) : Optional.empty();
+        return () -> checks.incrementAndGet() > CHECKS ? Optional.of(winner) : Optional.empty();
     }
 
     @Test
-    void theWayToTheOneThatIsElectedIsWaitedFor() throws Exception {
-        var way = InProcessChannelBuilder.forName("m2").build();
-        PeerChannels channels = node -> node.equals(OTHER) ? Optional.of(way) : Optional.empty();
+    void thePathToTheOneThatIsElectedIsWaitedFor() throws Exception {
+        var path = InProcessChannelBuilder.forName("m2").build();
+        PeerChannels channels = node -> node.equals(OTHER) ? Optional.of(path) : Optional.empty();
         assertThat(new ElectedLeader(SELF, elected(OTHER), channels, () -> {}).await())
-                .contains(way);
-        way.shutdownNow();
+                .contains(path);
+        path.shutdownNow();
     }
 
     @Test
-    void aManagerThatIsElectedItselfWaitsForNobodyElse() throws Exception {
+    void aManagerThatIsElectedItselfWaitsForNoOtherLeader() throws Exception {
         assertThat(new ElectedLeader(SELF, elected(SELF), PeerChannels.NONE, () -> {}).await())
                 .isEmpty();
-        assertThat(looks).hasValue(LOOKS + 1);
+        assertThat(checks).hasValue(CHECKS + 1);
     }
 }

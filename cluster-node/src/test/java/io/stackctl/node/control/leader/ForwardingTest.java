@@ -130,7 +130,7 @@ class ForwardingTest {
     }
 
     @Test
-    void aCallIsAnsweredByTheLeader() throws Exception {
+    void aCallIsServedByTheLeader() throws Exception {
         var leader = serve(new Echo("leader"));
         var follower = serve(new Echo("follower"), to(Optional.of(leader)));
 
@@ -142,27 +142,27 @@ class ForwardingTest {
 
     @Test
     void theLeaderLearnsWhatTheCallerReads() throws Exception {
-        var heard = new AtomicReference<>(new Metadata());
+        var received = new AtomicReference<>(new Metadata());
         var leader = serve(new Echo("leader"), new ServerInterceptor() {
             @Override
             public <Q, R> ServerCall.Listener<Q> interceptCall(
                     ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
-                heard.set(headers);
+                received.set(headers);
                 return next.startCall(call, headers);
             }
         });
         var follower = serve(new Echo("follower"), to(Optional.of(leader)));
 
         var _ = RaftGrpc.newBlockingStub(follower)
-                .withInterceptors(ReaderFormat.told(), MetadataLimit.told())
+                .withInterceptors(ReaderFormat.announcer(), MetadataLimit.announcer())
                 .call(request(1));
 
-        assertThat(ReaderFormat.of(heard.get())).isEqualTo(FieldFormats.newest());
-        assertThat(MetadataLimit.of(heard.get())).isEqualTo(MetadataLimit.BYTES);
+        assertThat(ReaderFormat.of(received.get())).isEqualTo(FieldFormats.newest());
+        assertThat(MetadataLimit.of(received.get())).isEqualTo(MetadataLimit.BYTES);
     }
 
     @Test
-    void whoLeadsAnswersItself() throws Exception {
+    void theLeaderRespondsItself() throws Exception {
         var alone = serve(
                 new Echo("leader"),
                 new Forwarding(new NodeId("leader"), () -> true, Optional::empty, Optional.empty(), BEHALF));
@@ -183,7 +183,7 @@ class ForwardingTest {
     }
 
     @Test
-    void withoutALeaderTheCallerIsToldToTryAgain() throws Exception {
+    void withoutALeaderTheCallerIsInstructedToTryAgain() throws Exception {
         var follower = serve(new Echo("follower"), to(Optional.empty()));
         var refused = catchThrowableOfType(
                 StatusRuntimeException.class,
@@ -259,7 +259,7 @@ class ForwardingTest {
     }
 
     @Test
-    void aClientDoesNotSpeakForOthers() throws Exception {
+    void aClientCannotActForOthers() throws Exception {
         var leader = serve(new Echo("leader"));
         var client = new Caller.Client(new ClientId("c1"), "ci", "192.0.2.7", Grant.ADMIN);
         var follower = serve(new Echo("follower"), to(Optional.of(leader)), as(client));
@@ -272,7 +272,7 @@ class ForwardingTest {
     }
 
     @Test
-    void aStreamGoesBothWaysAndEndsWhenItsCallerEndsIt() throws Exception {
+    void aStreamGoesInBothDirectionsAndEndsWhenItsCallerEndsIt() throws Exception {
         var echo = new Echo("leader");
         var follower = serve(new Echo("follower"), to(Optional.of(serve(echo))));
         var replies = new LinkedBlockingQueue<Long>();
@@ -293,7 +293,7 @@ class ForwardingTest {
     }
 
     @Test
-    void theLeaderHearsThatACallerGaveUp() throws Exception {
+    void theLeaderLearnsThatACallerGaveUp() throws Exception {
         var echo = new Echo("leader");
         var follower = serve(new Echo("follower"), to(Optional.of(serve(echo))));
         var replies = new LinkedBlockingQueue<Long>();

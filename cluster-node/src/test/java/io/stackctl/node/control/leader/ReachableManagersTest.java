@@ -29,13 +29,13 @@ class ReachableManagersTest {
     }
 
     @Test
-    void aManagerThatAnswersAsTheVoterThatItWasDoesNotVoteYet() {
+    void aManagerThatRespondsAsTheVoterThatItWasDoesNotVoteYet() {
         var state = ClusterState.EMPTY
                 .with(new Change.PutNode(manager("m1", 1)))
                 .with(new Change.PutNode(manager("m2", 2)))
                 .with(new Change.PutNode(manager("m3", 2)));
-        var answering =
+        var responding =
                 List.of(new Peer(new NodeId("m1"), 1), new Peer(new NodeId("m2"), 1), new Peer(new NodeId("m3"), 2));
-        assertThat(ReachableManagers.voting(answering, state)).containsExactly(new NodeId("m1"), new NodeId("m3"));
+        assertThat(ReachableManagers.voting(responding, state)).containsExactly(new NodeId("m1"), new NodeId("m3"));
     }
 }

@@ -29,7 +29,7 @@ class ReadRouterTest {
     /** A set of managers whose quorum the test controls. */
     private static final class Majority implements Quorum {
         private final AtomicInteger silent = new AtomicInteger();
-        private final AtomicInteger asked = new AtomicInteger();
+        private final AtomicInteger requested = new AtomicInteger();
 
         @Override
         public Optional<Peer> leader() {
@@ -47,12 +47,12 @@ class ReadRouterTest {
         }
 
         @Override
-        public boolean gaveUp(Peer other) {
+        public boolean abandoned(Peer other) {
             return false;
         }
 
         @Override
-        public List<Peer> answering() {
+        public List<Peer> responsiveVoters() {
             return List.of();
         }
 
@@ -84,7 +84,7 @@ class ReadRouterTest {
 
         @Override
         public boolean awaitFresh(Duration limit) {
-            asked.incrementAndGet();
+            requested.incrementAndGet();
             return silent.getAndUpdate(left -> Math.max(0, left - 1)) == 0;
         }
     }
@@ -109,48 +109,48 @@ class ReadRouterTest {
 
     private static Metadata stale() {
         var headers = new Metadata();
-        headers.put(StaleRead.ASKED, "yes");
+        headers.put(StaleRead.REQUESTED, "yes");
         return headers;
     }
 
-    private static Metadata headers(ReadRouter.ReadRoute way) {
-        assertThat(way).isInstanceOf(ReadRouter.ReadRoute.Here.class);
-        return ((ReadRouter.ReadRoute.Here) way).headers();
+    private static Metadata headers(ReadRouter.ReadRoute path) {
+        assertThat(path).isInstanceOf(ReadRouter.ReadRoute.Here.class);
+        return ((ReadRouter.ReadRoute.Here) path).headers();
     }
 
-    private static Status refusal(ReadRouter.ReadRoute way) {
-        assertThat(way).isInstanceOf(ReadRouter.ReadRoute.Refused.class);
-        return ((ReadRouter.ReadRoute.Refused) way).why().getStatus();
+    private static Status refusal(ReadRouter.ReadRoute path) {
+        assertThat(path).isInstanceOf(ReadRouter.ReadRoute.Refused.class);
+        return ((ReadRouter.ReadRoute.Refused) path).why().getStatus();
     }
 
     @Test
-    void aReadIsAnsweredHereOnceAMajoritySaidThatTheStateIsNew() throws Exception {
+    void aReadGetsAResponseHereOnceAMajorityReportedThatTheStateIsNew() throws Exception {
         majority.silent.set(3);
-        assertThat(headers(reads.way(READ, new Metadata())).keys()).isEmpty();
-        assertThat(majority.asked).hasValue(4);
+        assertThat(headers(reads.route(READ, new Metadata())).keys()).isEmpty();
+        assertThat(majority.requested).hasValue(4);
     }
 
     @Test
-    void whichManagersAnswerIsSaidByTheLeader() throws Exception {
+    void whichManagersRespondIsReportedByTheLeader() throws Exception {
         var nodes = ControlGrpc.getListNodesMethod().getFullMethodName();
-        assertThat(reads.way(nodes, new Metadata())).isInstanceOf(ReadRouter.ReadRoute.ByLeader.class);
-        assertThat(reads.way(nodes, stale())).isInstanceOf(ReadRouter.ReadRoute.Here.class);
+        assertThat(reads.route(nodes, new Metadata())).isInstanceOf(ReadRouter.ReadRoute.ByLeader.class);
+        assertThat(reads.route(nodes, stale())).isInstanceOf(ReadRouter.ReadRoute.Here.class);
         majority.silent.set(Integer.MAX_VALUE);
-        assertThat(refusal(reads.way(nodes, new Metadata())).getDescription()).contains("--stale");
+        assertThat(refusal(reads.route(nodes, new Metadata())).getDescription()).contains("--stale");
     }
 
     @Test
-    void aFormerLeaderAnswersNoReadThatAnotherManagerPassedOnToIt() throws Exception {
-        assertThat(reads.mayAnswer(READ)).isTrue();
+    void aFormerLeaderServesNoReadThatAnotherManagerPassedOnToIt() throws Exception {
+        assertThat(reads.mayServe(READ)).isTrue();
         majority.silent.set(Integer.MAX_VALUE);
-        assertThat(reads.mayAnswer(READ)).isFalse();
-        assertThat(reads.mayAnswer(WRITE)).isTrue();
+        assertThat(reads.mayServe(READ)).isFalse();
+        assertThat(reads.mayServe(WRITE)).isTrue();
     }
 
     @Test
-    void aReadThatNoMajorityAnswersIsRefusedWithWhatHelps() throws Exception {
+    void aReadThatNoQuorumConfirmsIsRefusedWithWhatHelps() throws Exception {
         majority.silent.set(Integer.MAX_VALUE);
-        var refused = refusal(reads.way(READ, new Metadata()));
+        var refused = refusal(reads.route(READ, new Metadata()));
         assertThat(refused.getCode()).isEqualTo(Status.Code.UNAVAILABLE);
         assertThat(refused.getDescription())
                 .contains("more than half of the managers")
@@ -158,33 +158,34 @@ class ReadRouterTest {
     }
 
     @Test
-    void aStaleReadAsksNobodyAndSaysHowOldItIs() throws Exception {
-        var first = headers(reads.way(READ, stale()));
+    void aStaleReadQueriesNothingAndReportsHowOldItIs() throws Exception {
+        var first = headers(reads.route(READ, stale()));
         assertThat(first.get(StaleRead.MANAGER)).isEqualTo("m1");
         assertThat(first.get(StaleRead.REVISION)).isEqualTo("812");
         assertThat(first.get(StaleRead.AGE_MILLIS)).isEmpty();
-        assertThat(majority.asked).hasValue(0);
+        assertThat(majority.requested).hasValue(0);
 
         assertThat(freshness.await(Duration.ZERO)).isTrue();
-        assertThat(headers(reads.way(READ, stale())).get(StaleRead.AGE_MILLIS)).matches("\\d+");
+        assertThat(headers(reads.route(READ, stale())).get(StaleRead.AGE_MILLIS))
+                .matches("\\d+");
     }
 
     @Test
-    void aManagerThatKnowsNothingYetDoesNotAnswerAStaleRead() throws Exception {
+    void aManagerThatKnowsNothingYetDoesNotServeAStaleRead() throws Exception {
         var empty = new ReadRouter(new NodeId("m1"), () -> ClusterState.EMPTY, freshness);
-        assertThat(refusal(empty.way(READ, stale())).getCode()).isEqualTo(Status.Code.FAILED_PRECONDITION);
+        assertThat(refusal(empty.route(READ, stale())).getCode()).isEqualTo(Status.Code.FAILED_PRECONDITION);
     }
 
     @Test
     void aWriteGoesToTheLeaderAndIsNeverStale() throws Exception {
-        assertThat(reads.way(WRITE, new Metadata())).isInstanceOf(ReadRouter.ReadRoute.ByLeader.class);
-        assertThat(refusal(reads.way(WRITE, stale())).getDescription())
+        assertThat(reads.route(WRITE, new Metadata())).isInstanceOf(ReadRouter.ReadRoute.ByLeader.class);
+        assertThat(refusal(reads.route(WRITE, stale())).getDescription())
                 .isEqualTo("--stale can only be used with read-only commands");
     }
 
     @Test
-    void aStoreThatNobodySharesIsReadWhereItLeads() throws Exception {
+    void aStoreThatNothingSharesIsReadWhereItLeads() throws Exception {
         var alone = new ReadRouter(new NodeId("m1"), ReadRouterTest::state, new Freshness(Optional::empty));
-        assertThat(alone.way(READ, new Metadata())).isInstanceOf(ReadRouter.ReadRoute.ByLeader.class);
+        assertThat(alone.route(READ, new Metadata())).isInstanceOf(ReadRouter.ReadRoute.ByLeader.class);
     }
 }

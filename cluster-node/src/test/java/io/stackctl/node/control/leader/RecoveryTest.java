@@ -34,12 +34,12 @@ class RecoveryTest {
         }
 
         @Override
-        public boolean gaveUp(Peer other) {
+        public boolean abandoned(Peer other) {
             return gone.contains(other.node().value());
         }
 
         @Override
-        public List<Peer> answering() {
+        public List<Peer> responsiveVoters() {
             return voters();
         }
 

@@ -94,7 +94,7 @@ class VoterPlanTest {
     }
 
     @Test
-    void aNewcomerThatDoesNotCatchUpKeepsNobodyElseOut() {
+    void aNewcomerThatDoesNotCatchUpKeepsNoOtherManagerOut() {
         node(A, Node.Role.MANAGER);
         node(B, Node.Role.MANAGER);
         node(C, Node.Role.MANAGER);
@@ -103,7 +103,7 @@ class VoterPlanTest {
     }
 
     @Test
-    void beforeTheStateKnowsItsManagersNobodyIsTakenOut() {
+    void beforeTheStateKnowsItsManagersNothingIsTakenOut() {
         assertThat(next(A)).isEmpty();
         node(B, Node.Role.WORKER);
         assertThat(next(A)).isEmpty();

@@ -43,7 +43,7 @@ class ClockStepTest {
 
     private static TickSource reconciler() {
         var memo = new Memo();
-        return (state, observed, ids) -> Reconciler.tick(state, observed.with(new CronTimetable()), ids, memo);
+        return (state, observed, ids) -> Reconciler.tick(state, observed.with(new CronEvaluator()), ids, memo);
     }
 
     @BeforeEach
@@ -54,7 +54,7 @@ class ClockStepTest {
                 .mode(new Mode.ReplicatedJob(1, 1))
                 .build()
                 .withSchedule(Optional.of(new Schedule("0 3 * * *", "UTC", Schedule.Overlap.ALLOW, 10)));
-        Replies.await(loop.askOnceLeading(
+        Replies.await(loop.submitWhenLeader(
                 new ServiceRequests.Create(new RequestId("r"), job, true, Immutable.emptyMap()), LIMIT));
         awaitDue("2030-01-01T03:00:00Z");
     }

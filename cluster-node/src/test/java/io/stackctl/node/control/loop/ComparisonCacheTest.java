@@ -31,7 +31,7 @@ final class ComparisonCacheTest {
     }
 
     @Test
-    void anotherQuestionAboutTheSameIsAnother() {
+    void anotherQueryAboutTheSameIsAnother() {
         var before = List.of(1);
         var after = List.of(1, 2);
         BiFunction<List<Integer>, List<Integer>, String> text = (_, now) -> now.toString();

@@ -76,7 +76,7 @@ class ContentBudgetTest {
     }
 
     @Test
-    void aMachineThatHasNoRoomForWhatIsThereCannotBecomeAManager() {
+    void aHostThatHasNoRoomForWhatIsThereCannotBecomeAManager() {
         var state = ClusterState.EMPTY.with(List.of(
                 config("a", 2 << 20),
                 new Change.PutNode(node("small", Node.Role.WORKER, 4 << 20)),

@@ -74,8 +74,8 @@ final class ControlLoopTest {
     }
 
     @Test
-    void aRequestIsAnsweredWithTheRevisionInWhichItWasDone() throws Exception {
-        var outcome = ask(new Put("r1", "a"));
+    void aRequestGetsAResponseWithTheRevisionInWhichItWasDone() throws Exception {
+        var outcome = query(new Put("r1", "a"));
         assertThat(outcome).isEqualTo(new Outcome.Done<>("revision 1"));
         assertThat(store.state().configs().size()).isEqualTo(1);
         assertThat(store.state().requests().get(new RequestId("r1")).map(Answered::revision))
@@ -83,17 +83,17 @@ final class ControlLoopTest {
     }
 
     @Test
-    void aRetryWithTheSameIdGetsTheFirstAnswerAndChangesNothing() throws Exception {
-        ask(new Put("r1", "a"));
-        assertThat(ask(new Put("r1", "b"))).isEqualTo(new Outcome.Done<>("again 1"));
+    void aRetryWithTheSameIdGetsTheFirstResponseAndChangesNothing() throws Exception {
+        query(new Put("r1", "a"));
+        assertThat(query(new Put("r1", "b"))).isEqualTo(new Outcome.Done<>("again 1"));
         assertThat(store.state().configs().size()).isEqualTo(1);
     }
 
     @Test
     void theSameRequestTwiceInOneTurnIsDoneOnce() throws Exception {
         try (var gate = new Gate(loop)) {
-            var first = loop.ask(new Put("r1", "a"));
-            var second = loop.ask(new Put("r1", "a"));
+            var first = loop.submit(new Put("r1", "a"));
+            var second = loop.submit(new Put("r1", "a"));
             gate.open();
             assertThat(of(first)).isEqualTo(new Outcome.Done<>("revision 2"));
             assertThat(of(second)).isEqualTo(new Outcome.Done<>("again 2"));
@@ -104,9 +104,9 @@ final class ControlLoopTest {
     @Test
     void requestsThatWaitShareOneTransactionAndOneThatIsRefusedFailsOnlyItself() throws Exception {
         try (var gate = new Gate(loop)) {
-            var good = loop.ask(new Put("r1", "a"));
-            var bad = loop.ask(new Put("r2", ""));
-            var other = loop.ask(new Put("r3", "b"));
+            var good = loop.submit(new Put("r1", "a"));
+            var bad = loop.submit(new Put("r2", ""));
+            var other = loop.submit(new Put("r3", "b"));
             gate.open();
             assertThat(of(good)).isEqualTo(new Outcome.Done<>("revision 2"));
             assertThat(of(bad)).isInstanceOf(Outcome.Refused.class);
@@ -117,8 +117,8 @@ final class ControlLoopTest {
     @Test
     void aTransactionThatTheLogRefusesIsTriedAgainRequestByRequest() throws Exception {
         try (var gate = new Gate(loop)) {
-            var first = loop.ask(new Put("r1", "a"));
-            var second = loop.ask(new Put("r2", "b"));
+            var first = loop.submit(new Put("r1", "a"));
+            var second = loop.submit(new Put("r2", "b"));
             // The gate's own transaction succeeds. Then the combined transaction is rejected, and so is the first
             // request's retry.
             gate.openAfter(() -> store.failNext(MemoryStore.Fault.REFUSED, MemoryStore.Fault.REFUSED));
@@ -129,24 +129,24 @@ final class ControlLoopTest {
     }
 
     @Test
-    void whatANodeSaysAndTheLogRefusesCostsItsMessageAndNotTheManager() throws Exception {
+    void whatANodeReportsAndTheLogRefusesCostsItsMessageAndNotTheManager() throws Exception {
         know("n1");
         store.refuse(transaction -> transaction.changes().stream()
                 .anyMatch(change -> change instanceof Change.PutNode(var node)
                         && node.description().hostname().equals("bad")));
-        loop.tell(joined("n1", "bad"));
-        assertThat(ask(new Put("r1", "a"))).isInstanceOf(Outcome.Done.class);
+        loop.post(joined("n1", "bad"));
+        assertThat(query(new Put("r1", "a"))).isInstanceOf(Outcome.Done.class);
         assertThat(fatal).isNotDone();
     }
 
     @Test
-    void whatNodesSaidIsKeptWhenTheRequestsBesideItAreTooLargeTogether() throws Exception {
+    void whatNodesReportedIsKeptWhenTheRequestsBesideItAreTooLargeTogether() throws Exception {
         know("n1");
         store.refuse(transaction -> transaction.changes().size() > 1);
         try (var gate = new Gate(loop)) {
-            var first = loop.ask(new Put("r1", "a"));
-            loop.tell(joined("n1", "new"));
-            var second = loop.ask(new Put("r2", "b"));
+            var first = loop.submit(new Put("r1", "a"));
+            loop.post(joined("n1", "new"));
+            var second = loop.submit(new Put("r2", "b"));
             gate.open();
             assertThat(of(first)).isInstanceOf(Outcome.Done.class);
             assertThat(of(second)).isInstanceOf(Outcome.Done.class);
@@ -168,13 +168,13 @@ final class ControlLoopTest {
         var spec = new Change.PutSpec(
                 new SpecKey(new ServiceId("s1"), SpecVersion.FIRST),
                 SpecBuilder.service("web").build());
-        assertThat(ask(new Having("spec", List.of(spec)))).isInstanceOf(Outcome.Done.class);
-        assertThat(ask(new Having("tasks", tasks))).isInstanceOf(Outcome.Done.class);
+        assertThat(query(new Having("spec", List.of(spec)))).isInstanceOf(Outcome.Done.class);
+        assertThat(query(new Having("tasks", tasks))).isInstanceOf(Outcome.Done.class);
         store.refuse(transaction -> transaction.changes().size() > 3);
         var statuses = new TreeMap<TaskKey, Status>();
         store.state().tasks().values().forEach(task -> statuses.put(task.key(), running()));
         var taken = new CompletableFuture<Long>();
-        loop.tell(new Message.Reported(new NodeId("n1"), statuses, () -> taken.complete(runningTasks())));
+        loop.post(new Message.Reported(new NodeId("n1"), statuses, () -> taken.complete(runningTasks())));
         assertThat(taken.get(LIMIT_SECONDS, TimeUnit.SECONDS)).isEqualTo(10);
     }
 
@@ -187,10 +187,10 @@ final class ControlLoopTest {
     }
 
     @Test
-    void requestsThatWaitToBeTriedAloneAreTurnedAwayWhenTheLeadershipEnds() throws Exception {
+    void requestsThatWaitToBeTriedAloneAreRejectedWhenTheLeadershipEnds() throws Exception {
         try (var gate = new Gate(loop)) {
-            var first = loop.ask(new Put("r1", "a"));
-            var second = loop.ask(new Put("r2", "b"));
+            var first = loop.submit(new Put("r1", "a"));
+            var second = loop.submit(new Put("r2", "b"));
             gate.openAfter(() -> store.failNext(MemoryStore.Fault.REFUSED, MemoryStore.Fault.UNKNOWN_AND_LOST));
             assertThat(of(first)).isInstanceOf(Outcome.Unknown.class);
             assertThat(of(second)).isInstanceOf(Outcome.NotLeader.class);
@@ -198,25 +198,25 @@ final class ControlLoopTest {
     }
 
     @Test
-    void anUnknownOutcomeIsToldAsSuchAndARetryOnTheNextLeaderFindsWhatWasDone() throws Exception {
+    void anUnknownOutcomeIsReportedAsSuchAndARetryOnTheNextLeaderFindsWhatWasDone() throws Exception {
         store.failNext(MemoryStore.Fault.UNKNOWN_BUT_APPLIED);
-        assertThat(ask(new Put("r1", "a"))).isInstanceOf(Outcome.Unknown.class);
-        assertThat(ask(new Put("r2", "b"))).isInstanceOf(Outcome.NotLeader.class);
+        assertThat(query(new Put("r1", "a"))).isInstanceOf(Outcome.Unknown.class);
+        assertThat(query(new Put("r2", "b"))).isInstanceOf(Outcome.NotLeader.class);
         store.follow();
         store.lead();
         assertThat(loop.awaitLeading(java.time.Duration.ofSeconds(LIMIT_SECONDS)))
                 .isTrue();
-        assertThat(ask(new Put("r1", "a"))).isEqualTo(new Outcome.Done<>("again 1"));
+        assertThat(query(new Put("r1", "a"))).isEqualTo(new Outcome.Done<>("again 1"));
     }
 
     /** This happens in a recovery: the manager's term in the old group ends, and its term as the only voter begins. */
     @Test
-    void whatIsAskedWhileOneLeadEndsIsDoneInTheNext() throws Exception {
+    void whatIsRequestedWhileOneLeadEndsIsDoneInTheNext() throws Exception {
         try (var gate = new Gate(loop)) {
             store.follow();
-            var asked = CompletableFuture.supplyAsync(() -> {
+            var requested = CompletableFuture.supplyAsync(() -> {
                 try {
-                    return of(loop.askOnceLeading(new Put("r1", "a"), java.time.Duration.ofSeconds(LIMIT_SECONDS)));
+                    return of(loop.submitWhenLeader(new Put("r1", "a"), java.time.Duration.ofSeconds(LIMIT_SECONDS)));
                 } catch (Exception failed) {
                     throw new IllegalStateException(failed);
                 }
@@ -224,16 +224,16 @@ final class ControlLoopTest {
             gate.open();
             Await.until("the old term has ended", java.time.Duration.ofSeconds(LIMIT_SECONDS), () -> !loop.leading());
             store.lead();
-            assertThat(asked.get(LIMIT_SECONDS, TimeUnit.SECONDS)).isInstanceOf(Outcome.Done.class);
+            assertThat(requested.get(LIMIT_SECONDS, TimeUnit.SECONDS)).isInstanceOf(Outcome.Done.class);
         }
     }
 
     @Test
-    void aManagerThatDoesNotLeadTurnsRequestsAway() throws Exception {
+    void aManagerThatDoesNotLeadRejectsRequests() throws Exception {
         store.follow();
         Outcome<String> outcome;
         do {
-            outcome = ask(new Put("r" + System.nanoTime(), "a"));
+            outcome = query(new Put("r" + System.nanoTime(), "a"));
         } while (outcome instanceof Outcome.Done);
         assertThat(outcome).isInstanceOf(Outcome.NotLeader.class);
     }
@@ -249,14 +249,14 @@ final class ControlLoopTest {
         do {
             assertThat(loop.awaitLeading(java.time.Duration.ofSeconds(LIMIT_SECONDS)))
                     .isTrue();
-            outcome = ask(new Put("r" + System.nanoTime(), "a"));
+            outcome = query(new Put("r" + System.nanoTime(), "a"));
         } while (outcome instanceof Outcome.NotLeader);
         assertThat(outcome).isInstanceOf(Outcome.Done.class);
     }
 
     @Test
     void aBugInAPlannerFailsOnlyItsRequest() throws Exception {
-        var outcome = ask(new Request<String>() {
+        var outcome = query(new Request<String>() {
             @Override
             public RequestId id() {
                 return new RequestId("broken");
@@ -273,19 +273,19 @@ final class ControlLoopTest {
             }
 
             @Override
-            public String again(Answered answered) {
+            public String again(Answered responded) {
                 return "";
             }
         });
         assertThat(outcome.toString())
                 .contains("INTERNAL", "nothing was changed")
                 .doesNotContain("broken on purpose");
-        assertThat(ask(new Put("r1", "a"))).isEqualTo(new Outcome.Done<>("revision 1"));
+        assertThat(query(new Put("r1", "a"))).isEqualTo(new Outcome.Done<>("revision 1"));
         assertThat(fatal).isNotDone();
     }
 
-    private Outcome<String> ask(Request<String> request) throws Exception {
-        return of(loop.ask(request));
+    private Outcome<String> query(Request<String> request) throws Exception {
+        return of(loop.submit(request));
     }
 
     private static <T> Outcome<T> of(CompletableFuture<Outcome<T>> outcome) throws Exception {
@@ -294,7 +294,7 @@ final class ControlLoopTest {
 
     private void know(String node) throws Exception {
         var put = new Change.PutNode(NodeBuilder.node(node, 1 << 30, Instant.EPOCH));
-        assertThat(ask(new Having("know " + node, List.of(put)))).isInstanceOf(Outcome.Done.class);
+        assertThat(query(new Having("know " + node, List.of(put)))).isInstanceOf(Outcome.Done.class);
     }
 
     private static Message joined(String node, String hostname) {
@@ -342,7 +342,7 @@ final class ControlLoopTest {
         }
 
         @Override
-        public String again(Answered answered) {
+        public String again(Answered responded) {
             return "";
         }
     }
@@ -376,8 +376,8 @@ final class ControlLoopTest {
         }
 
         @Override
-        public String again(Answered answered) {
-            return "again " + answered.revision();
+        public String again(Answered responded) {
+            return "again " + responded.revision();
         }
     }
 }

@@ -26,16 +26,16 @@ class LogFormatSelectorTest {
 
     private static Node node(String id, Node.Role role, int formats) {
         var node = NodeBuilder.node(id, 1L << 30, NOW).with(role, NOW);
-        var said = node.description();
+        var output = node.description();
         return node.with(
                 new Node.Description(
-                        said.hostname(),
-                        said.platform(),
-                        said.nanoCpus(),
-                        said.memoryBytes(),
-                        said.generic(),
+                        output.hostname(),
+                        output.platform(),
+                        output.nanoCpus(),
+                        output.memoryBytes(),
+                        output.generic(),
                         formats,
-                        said.engine()),
+                        output.engine()),
                 NOW);
     }
 

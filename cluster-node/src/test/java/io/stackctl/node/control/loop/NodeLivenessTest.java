@@ -59,12 +59,12 @@ class NodeLivenessTest {
     }
 
     @Test
-    void aMachineThatJustJoinedHasTheWholeTime() {
+    void aHostThatJustJoinedHasTheWholeTime() {
         assertDownAt(ClusterState.EMPTY.with(List.of(node(Node.State.UNKNOWN, at(100)))), 105);
     }
 
     @Test
-    void aLostSessionCountsFromTheLastWord() {
+    void aLostSessionCountsFromTheLastMessage() {
         liveness.joined(NODE, 1, at(1));
         liveness.parted(NODE, 1, Optional.empty(), at(10));
         assertDownAt(state, 15);
@@ -180,7 +180,7 @@ class NodeLivenessTest {
     }
 
     @Test
-    void aDaemonThatSaidGoodbyeHasTheTimeItAskedForButNoMoreThanAMinute() {
+    void aDaemonThatAnnouncedItsStopHasTheTimeItRequestedButNoMoreThanAMinute() {
         liveness.joined(NODE, 1, at(1));
         liveness.parted(NODE, 1, Optional.of(Duration.ofSeconds(60)), at(10));
         assertDownAt(state, 70);
@@ -192,7 +192,7 @@ class NodeLivenessTest {
     }
 
     @Test
-    void aMachineThatIsPoweredOffAfterItsDaemonSaidGoodbyeIsDownAfterTheUsualTime() {
+    void aHostThatIsPoweredOffAfterItsDaemonAnnouncedItsStopIsDownAfterTheUsualTime() {
         liveness.joined(NODE, 1, at(1));
         liveness.parted(NODE, 1, Optional.of(Duration.ofSeconds(60)), at(10));
         liveness.probed(NODE, ProbeResult.REFUSED, at(12));
@@ -225,7 +225,7 @@ class NodeLivenessTest {
     }
 
     @Test
-    void theEndOfASessionThatIsToldAfterTheNextBeganSaysNothing() {
+    void theEndOfASessionThatIsReportedAfterTheNextBeganReportsNothing() {
         liveness.joined(NODE, 1, at(1));
         liveness.joined(NODE, 2, at(10));
         assertThat(liveness.parted(NODE, 1, Optional.of(Duration.ofSeconds(60)), at(10)))
@@ -235,27 +235,27 @@ class NodeLivenessTest {
     }
 
     @Test
-    void aNewLeaderWaitsForADaemonThatSaidGoodbyeToTheOneBefore() {
+    void aNewLeaderWaitsForADaemonThatAnnouncedItsStopToTheOneBefore() {
         liveness.joined(NODE, 1, at(1));
         assertThat(liveness.parted(NODE, 1, Optional.of(Duration.ofHours(1)), at(10)))
                 .contains(at(70));
-        var told = state.with(NodeReports.stopped(state, NODE, at(70), at(10)));
+        var reported = state.with(NodeReports.stopped(state, NODE, at(70), at(10)));
 
         var next = new NodeLiveness(at(12));
-        assertThat(next.wakeAt(told)).contains(at(70));
+        assertThat(next.wakeAt(reported)).contains(at(70));
         next.probed(NODE, ProbeResult.REFUSED, at(13));
-        assertThat(next.wakeAt(told)).contains(at(70));
-        assertThat(next.changes(told, at(69.9))).isEmpty();
-        assertThat(next.changes(told, at(70))).hasSize(1);
+        assertThat(next.wakeAt(reported)).contains(at(70));
+        assertThat(next.changes(reported, at(69.9))).isEmpty();
+        assertThat(next.changes(reported, at(70))).hasSize(1);
 
         next.probed(NODE, ProbeResult.SILENCE, at(14));
-        assertThat(next.changes(told, at(18))).hasSize(1);
+        assertThat(next.changes(reported, at(18))).hasSize(1);
     }
 
     @Test
     void aNewLeaderGivesItsWholeTimeAlsoToADaemonThatIsDueEarlier() {
-        var told = state.with(NodeReports.stopped(state, NODE, at(3), at(-57)));
-        assertDownAt(told, 5);
+        var reported = state.with(NodeReports.stopped(state, NODE, at(3), at(-57)));
+        assertDownAt(reported, 5);
     }
 
     @Test
@@ -271,10 +271,10 @@ class NodeLivenessTest {
     }
 
     @Test
-    void anOldGoodbyeTakesNothingFromTheTimeOfADaemonThatIsAway() {
-        var told = state.with(NodeReports.stopped(state, NODE, at(3), at(-57)));
+    void anOldGoodbyeTakesNothingFromTheTimeOfADaemonThatIsUnreachable() {
+        var reported = state.with(NodeReports.stopped(state, NODE, at(3), at(-57)));
         liveness.probed(NODE, ProbeResult.REFUSED, at(1));
-        assertDownAt(told, 30);
+        assertDownAt(reported, 30);
     }
 
     @Test
@@ -287,13 +287,14 @@ class NodeLivenessTest {
     }
 
     @Test
-    void whenANodeWasHeardOfLastIsKnownAlsoAfterItsSession() {
+    void whenANodeWasLastContactedIsKnownAlsoAfterItsSession() {
         assertThat(liveness.observed(at(1)).since()).isEqualTo(at(0));
         assertThat(liveness.observed(at(1)).nodes()).isEmpty();
         liveness.joined(NODE, 1, at(1));
         liveness.parted(NODE, 1, Optional.empty(), at(10));
         assertThat(liveness.observed(at(20)).nodes())
-                .hasEntrySatisfying(NODE, sight -> assertThat(sight.heard()).isEqualTo(at(10)));
+                .hasEntrySatisfying(
+                        NODE, observation -> assertThat(observation.heard()).isEqualTo(at(10)));
     }
 
     @Test

@@ -46,7 +46,7 @@ class PublisherTest {
     }
 
     @Test
-    void allGiveWayToTheNodeOfATaskThatIsAboutToTakeClients() {
+    void allNodesYieldToTheNodeOfATaskThatIsAboutToTakeClients() {
         publisher.restored(state);
         var task = CLUSTER.task(0, 0, 1, Serving.PENDING);
         var own = task.node().orElseThrow();
@@ -62,7 +62,7 @@ class PublisherTest {
     }
 
     @Test
-    void nobodyGivesWayWhileATaskIsTakenAway() {
+    void nothingYieldsWhileATaskIsRemoved() {
         publisher.restored(state);
         var first = CLUSTER.task(0, 0, 1, Serving.PENDING);
         var second = CLUSTER.task(0, 1, 1, Serving.PENDING);
@@ -80,6 +80,6 @@ class PublisherTest {
     }
 
     private List<NodeId> givingWay() {
-        return state.nodes().keys().filter(publisher::givesWay).toList();
+        return state.nodes().keys().filter(publisher::shouldDelay).toList();
     }
 }

@@ -128,7 +128,7 @@ class WriteCostTest {
     private static void write(ControlLoop loop, String prefix) throws Exception {
         for (int number = 0; number < WRITES; number++) {
             var name = prefix + number;
-            var _ = Replies.await(loop.ask(new ContentRequests.Create(
+            var _ = Replies.await(loop.submit(new ContentRequests.Create(
                     new RequestId(name), ObjectKind.CONFIG, name, Immutable.emptyMap(), CONTENT, Optional.empty())));
         }
         loop.settle(LIMIT);

@@ -94,7 +94,7 @@ class NotifierTest {
     }
 
     private void add(String name, String url) throws Exception {
-        Replies.await(loop.ask(addition(name, url)));
+        Replies.await(loop.submit(addition(name, url)));
     }
 
     private void await(Predicate<Webhook> condition) {
@@ -105,7 +105,7 @@ class NotifierTest {
     }
 
     private void nodeReturns() throws InterruptedException {
-        loop.tell(new Message.Joined(new NodeId("n1"), 1, NODE.description(), "192.0.2.1"));
+        loop.post(new Message.Joined(new NodeId("n1"), 1, NODE.description(), "192.0.2.1"));
     }
 
     /** The new leader knows only the replicated state. */

@@ -45,7 +45,7 @@ class FederationRequestsTest {
             List.of())));
 
     /** Applies the request, and returns its refusal or an empty string. */
-    private <T> String ask(Request<T> request) {
+    private <T> String query(Request<T> request) {
         return switch (request.plan(state, new Request.Context(now, new RandomIds()))) {
             case Request.Planned.Refused<T>(var refusal) -> refusal.sentence();
             case Request.Planned.Accepted<T>(var changes, var _) -> {
@@ -57,7 +57,7 @@ class FederationRequestsTest {
 
     private void upgradeAndAddRule() {
         state = state.with(new Change.PutSettings(state.settings().withFormat(Grant.FORMAT)));
-        assertThat(ask(new FederationRequests.AddRule(ID, RULE))).isEmpty();
+        assertThat(query(new FederationRequests.AddRule(ID, RULE))).isEmpty();
     }
 
     private FederationRequests.Exchange exchange(String token) {
@@ -70,37 +70,38 @@ class FederationRequestsTest {
 
     @Test
     void aRuleWaitsForAllManagersToBeUpgraded() {
-        assertThat(ask(new FederationRequests.AddRule(ID, RULE))).contains("upgrade all managers");
+        assertThat(query(new FederationRequests.AddRule(ID, RULE))).contains("upgrade all managers");
         upgradeAndAddRule();
-        assertThat(ask(new FederationRequests.AddRule(ID, RULE))).contains("already exists");
+        assertThat(query(new FederationRequests.AddRule(ID, RULE))).contains("already exists");
     }
 
     @Test
     void aTokenStaysUsedAfterItsRuleIsReplaced() {
         upgradeAndAddRule();
-        assertThat(ask(exchange("one"))).isEmpty();
+        assertThat(query(exchange("one"))).isEmpty();
 
-        assertThat(ask(new FederationRequests.RemoveRules(ID, List.of("shop")))).isEmpty();
+        assertThat(query(new FederationRequests.RemoveRules(ID, List.of("shop"))))
+                .isEmpty();
         assertThat(state.trust().orElseThrow().clients()).isEmpty();
-        assertThat(ask(exchange("two"))).contains("was removed");
+        assertThat(query(exchange("two"))).contains("was removed");
         upgradeAndAddRule();
-        assertThat(ask(exchange("one"))).contains("already used");
+        assertThat(query(exchange("one"))).contains("already used");
     }
 
     @Test
     void expiredRecordsMakeRoomWithoutRevivingTheirTokens() {
         upgradeAndAddRule();
         for (int job = 0; job < OidcLimits.CERTIFICATES_PER_RULE; job++) {
-            assertThat(ask(exchange("job" + job))).isEmpty();
+            assertThat(query(exchange("job" + job))).isEmpty();
         }
-        assertThat(ask(exchange("more"))).contains("100 valid certificates for rule shop");
+        assertThat(query(exchange("more"))).contains("100 valid certificates for rule shop");
         var slowReplay = exchange("job0");
 
         now = now.plus(Duration.ofHours(1));
 
-        assertThat(ask(exchange("more"))).isEmpty();
+        assertThat(query(exchange("more"))).isEmpty();
         assertThat(state.trust().orElseThrow().federation().exchanges()).hasSize(1);
-        assertThat(ask(slowReplay)).contains("expired");
+        assertThat(query(slowReplay)).contains("expired");
     }
 
     @Test
@@ -117,9 +118,9 @@ class FederationRequestsTest {
                 List.of("push"),
                 Optional.empty());
         upgradeAndAddRule();
-        assertThat(ask(new FederationRequests.AddRule(ID, rule))).contains("upgrade all managers");
+        assertThat(query(new FederationRequests.AddRule(ID, rule))).contains("upgrade all managers");
 
         state = state.with(new Change.PutSettings(state.settings().withFormat(TrustRule.TRIGGER_FORMAT)));
-        assertThat(ask(new FederationRequests.AddRule(ID, rule))).isEmpty();
+        assertThat(query(new FederationRequests.AddRule(ID, rule))).isEmpty();
     }
 }

@@ -15,7 +15,7 @@ import io.stackctl.spec.Mode;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.Placement;
 import io.stackctl.spec.ServiceSpec;
-import io.stackctl.wire.proto.HostQuestion;
+import io.stackctl.wire.proto.HostQuery;
 import io.stackctl.wire.proto.HostReport;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 class BindCheckTest {
     private static final Map<String, String> PATHS = Map.of("one", "/a", "two", "/b");
 
-    private final HostSurvey survey = new HostSurvey(this::answer);
+    private final HostSurvey survey = new HostSurvey(this::respond);
     private ClusterState state = ClusterState.EMPTY.with(node("one")).with(node("two"));
 
     @Test
@@ -51,7 +51,7 @@ class BindCheckTest {
     }
 
     @Test
-    void aNodeThatCannotBeAskedMayHaveTheSource() throws Exception {
+    void aNodeThatCannotBeQueriedMayHaveTheSource() throws Exception {
         state = state.with(node("old"));
         assertThat(check(binding("/c")).refusal()).isEmpty();
     }
@@ -69,26 +69,26 @@ class BindCheckTest {
     }
 
     @Test
-    void aNodeReportsThePathsThatItLacks(@TempDir Path folder) {
-        var missing = folder.resolve("missing").toString();
-        var question = HostQuestion.newBuilder()
-                .addAllPaths(List.of(folder.toString(), missing, "bad\0name"))
+    void aNodeReportsThePathsThatItLacks(@TempDir Path directory) {
+        var missing = directory.resolve("missing").toString();
+        var query = HostQuery.newBuilder()
+                .addAllPaths(List.of(directory.toString(), missing, "bad\0name"))
                 .build();
         assertThat(new HostProber(_ -> Optional.empty(), _ -> FirewallFaults.NONE)
-                        .answer(question)
+                        .probe(query)
                         .getMissingPathsList())
                 .containsExactly(missing);
     }
 
-    private boolean answer(NodeId node, HostQuestion question) {
+    private boolean respond(NodeId node, HostQuery query) {
         var present = PATHS.get(node.value());
         if (present != null) {
-            var missing = question.getPathsList().stream()
+            var missing = query.getPathsList().stream()
                     .filter(path -> !path.equals(present))
                     .toList();
             survey.take(
                     HostReport.newBuilder()
-                            .setId(question.getId())
+                            .setId(query.getId())
                             .addAllMissingPaths(missing)
                             .build(),
                     node);

@@ -11,7 +11,7 @@ import io.stackctl.node.agent.probe.ConnectivityProber;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.Platform;
-import io.stackctl.wire.proto.NodeWayMessage;
+import io.stackctl.wire.proto.NodePathMessage;
 import io.stackctl.wire.proto.ProbeNodesReply;
 import io.stackctl.wire.proto.ProbeRequest;
 import io.stackctl.wire.proto.ProbedNodeMessage;
@@ -35,7 +35,7 @@ class ConnectivityCheckTest {
         return new NodeId(name);
     }
 
-    private void node(String name, int formats, boolean answers) {
+    private void node(String name, int formats, boolean responses) {
         var description = new Node.Description(
                 name, new Platform("linux", "x86_64"), 1, 1, Immutable.emptyMap(), formats, Optional.empty());
         var node = new Node(
@@ -49,14 +49,14 @@ class ConnectivityCheckTest {
                 Instant.EPOCH,
                 Instant.EPOCH);
         state = state.with(new Change.PutNode(node.with(HERE)));
-        if (answers) {
+        if (responses) {
             probers.put(id(name), new ConnectivityProber(id(name), 0));
         }
     }
 
     private boolean send(NodeId node, ProbeRequest request) {
         var prober = Optional.ofNullable(probers.get(node));
-        prober.ifPresent(there -> Thread.startVirtualThread(() -> survey.get().take(there.answer(request), node)));
+        prober.ifPresent(there -> Thread.startVirtualThread(() -> survey.get().take(there.probe(request), node)));
         return prober.isPresent();
     }
 
@@ -65,25 +65,25 @@ class ConnectivityCheckTest {
         return survey.get().run(state, only);
     }
 
-    private static List<String> ways(ProbeNodesReply reply) {
-        return reply.getWaysList().stream()
-                .map(way -> way.getFrom() + " " + way.getTo())
+    private static List<String> paths(ProbeNodesReply reply) {
+        return reply.getPathsList().stream()
+                .map(path -> path.getFrom() + " " + path.getTo())
                 .sorted()
                 .toList();
     }
 
     @Test
-    void eachNodeTriesItsWayToEachOther() throws Exception {
+    void eachNodeTriesItsPathToEachOther() throws Exception {
         node("a", 2, true);
         node("b", 2, true);
         node("c", 2, true);
         node("old", 1, true);
         var reply = run(Optional.empty());
 
-        assertThat(ways(reply)).containsExactly("a b", "a c", "b a", "b c", "c a", "c b");
-        assertThat(reply.getWaysList())
-                .allMatch(way -> way.getTunnel() && way.getDatagrams() && way.getArrives())
-                .extracting(NodeWayMessage::getStreamProblem)
+        assertThat(paths(reply)).containsExactly("a b", "a c", "b a", "b c", "c a", "c b");
+        assertThat(reply.getPathsList())
+                .allMatch(path -> path.getTunnel() && path.getDatagrams() && path.getArrives())
+                .extracting(NodePathMessage::getStreamProblem)
                 .containsOnly("");
         assertThat(reply.getNodesList())
                 .extracting(ProbedNodeMessage::getProblem)
@@ -91,13 +91,13 @@ class ConnectivityCheckTest {
     }
 
     @Test
-    void oneThatIsSilentIsNamedAndKeepsNobody() throws Exception {
+    void oneThatIsSilentIsNamedAndKeepsNothing() throws Exception {
         node("a", 2, true);
         node("b", 2, false);
         var reply = run(Optional.empty());
 
-        assertThat(ways(reply)).containsExactly("a b");
-        assertThat(reply.getWays(0).getTunnel()).isFalse();
+        assertThat(paths(reply)).containsExactly("a b");
+        assertThat(reply.getPaths(0).getTunnel()).isFalse();
         assertThat(reply.getNodesList())
                 .extracting(ProbedNodeMessage::getProblem)
                 .containsExactly("", "its daemon did not respond to the connectivity check");
@@ -108,7 +108,7 @@ class ConnectivityCheckTest {
         for (var name : List.of("a", "b", "c", "d", "e")) {
             node(name, 2, true);
         }
-        assertThat(ways(run(Optional.of(id("e"))))).containsExactly("a e", "b e", "c e", "e a", "e b", "e c");
-        assertThat(ways(run(Optional.of(id("gone"))))).isEmpty();
+        assertThat(paths(run(Optional.of(id("e"))))).containsExactly("a e", "b e", "c e", "e a", "e b", "e c");
+        assertThat(paths(run(Optional.of(id("gone"))))).isEmpty();
     }
 }

@@ -58,7 +58,7 @@ class ClientCertificateRequestsTest {
     }
 
     @Test
-    void oneOfARootThatIsGoingIsAskedForAgain() {
+    void oneOfARootThatIsGoingIsRequestedAgain() {
         var request = new ClientCertificateRequests.Admit(new RequestId("r"), client("z5", "bob", 1, "another root"));
         assertThat(request.plan(STATE, new Request.Context(NOW, new RandomIds())))
                 .isInstanceOf(Request.Planned.Refused.class)
@@ -83,7 +83,7 @@ class ClientCertificateRequestsTest {
 
     @ParameterizedTest
     @CsvSource({"ab", "none"})
-    void whatFitsNoneOrSeveralIsAnsweredAndChangesNothing(String named) {
+    void whatFitsNoneOrSeveralGetsAResponseAndChangesNothing(String named) {
         var request = new ClientCertificateRequests.Revoke(new RequestId("r"), List.of(named));
         assertThat(after(request)).isEqualTo(STATE);
     }

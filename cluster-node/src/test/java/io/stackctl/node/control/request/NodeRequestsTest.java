@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class NodeRequestsTest {
     private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
 
-    private final SortedSet<NodeId> answering = new TreeSet<>();
+    private final SortedSet<NodeId> responding = new TreeSet<>();
     private ClusterState state = ClusterState.EMPTY;
 
     private void node(String id, Node.Role role, Node.State reached) {
@@ -64,7 +64,7 @@ class NodeRequestsTest {
                 Map.of(),
                 List.of(),
                 force,
-                answering);
+                responding);
     }
 
     private static String refusal(Request.Planned<?> planned) {
@@ -98,7 +98,7 @@ class NodeRequestsTest {
         for (int i = 0; i < managers.length(); i++) {
             node("m" + i, Node.Role.MANAGER, managers.charAt(i) == 'd' ? Node.State.DOWN : Node.State.READY);
             if (managers.charAt(i) == 'u') {
-                answering.add(new NodeId("m" + i));
+                responding.add(new NodeId("m" + i));
             }
         }
         node("w", Node.Role.WORKER, Node.State.READY);
@@ -115,7 +115,7 @@ class NodeRequestsTest {
         node("m0", Node.Role.MANAGER, Node.State.READY);
         node("m1", Node.Role.MANAGER, Node.State.READY);
         node("m2", Node.Role.MANAGER, Node.State.READY);
-        answering.addAll(state.nodes().keys().toList());
+        responding.addAll(state.nodes().keys().toList());
         for (var role : List.of(Node.Role.MANAGER, Node.Role.WORKER, Node.Role.MANAGER, Node.Role.MANAGER)) {
             accept(new NodeRequests.Update(
                     new RequestId("r"),
@@ -125,7 +125,7 @@ class NodeRequestsTest {
                     Map.of(),
                     List.of(),
                     false,
-                    answering));
+                    responding));
         }
         assertThat(state.nodes().get(new NodeId("m2")).map(Node::incarnation)).contains(3);
         assertThat(state.nodes().get(new NodeId("m1")).map(Node::incarnation)).contains(1);
@@ -138,7 +138,7 @@ class NodeRequestsTest {
     }
 
     @Test
-    void theRefusalsAreThePeers() {
+    void theRefusalsAreDockers() {
         node("m0", Node.Role.MANAGER, Node.State.READY);
         assertThat(refusal(demote("m0", false))).isEqualTo("attempting to demote the last manager of the swarm");
         node("m1", Node.Role.MANAGER, Node.State.DOWN);
@@ -189,7 +189,7 @@ class NodeRequestsTest {
 
     /** A host that lost its disk and rejoined has a stale node entry next to the live one. */
     @Test
-    void nobodyGuessesWhichOfTwoNodesWithOneNameIsMeant() {
+    void nothingGuessesWhichOfTwoNodesWithOneNameIsMeant() {
         node("abc1", "w1", Node.Role.WORKER, Node.State.READY);
         node("abd2", "w1", Node.Role.WORKER, Node.State.DOWN);
         var choice =

@@ -41,7 +41,7 @@ class RestoredStateTest {
     }
 
     @Test
-    void theManagerThatWasAskedIsThereAgainOnANewDiskAtItsNewAddress() throws Exception {
+    void theManagerThatWasQueriedIsThereAgainOnANewDiskAtItsNewAddress() throws Exception {
         var restored = restored(Optional.empty());
         assertThat(restored.self().id()).isEqualTo(ASKED);
         assertThat(restored.self().incarnation())
@@ -68,12 +68,12 @@ class RestoredStateTest {
     }
 
     @Test
-    void itsRevisionIsAheadOfAnythingThatNodesMayHaveHeardSince() throws Exception {
+    void itsRevisionIsAheadOfAnythingThatNodesMayHaveReceivedSince() throws Exception {
         assertThat(restored(Optional.empty()).state().revision()).isEqualTo(new Revision(1_000_000_042L));
     }
 
     @Test
-    void anotherManagerCanBeNamedAndAWorkerOrAStrangerCannot() throws Exception {
+    void anotherManagerCanBeNamedAndAWorkerOrAnUnknownNodeCannot() throws Exception {
         assertThat(restored(Optional.of("m2")).self().id()).isEqualTo(new NodeId("m2"));
         for (var name : List.of("w1", "nobody")) {
             assertThatThrownBy(() -> restored(Optional.of(name)))
@@ -84,7 +84,7 @@ class RestoredStateTest {
     }
 
     @Test
-    void aManagerThatGoesOnAloneTakesTheOthersOut() {
+    void aManagerThatContinuesAloneTakesTheOthersOut() {
         var request = new ForceNewCluster(new RequestId("r"), ASKED);
         var planned = request.plan(backup(), new Request.Context(NOW, new RandomIds()));
         var accepted = (Request.Planned.Accepted<List<Node>>) planned;

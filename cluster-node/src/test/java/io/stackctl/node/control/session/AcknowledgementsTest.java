@@ -9,7 +9,7 @@ class AcknowledgementsTest {
     private final Acknowledgements node = new Acknowledgements();
 
     @Test
-    void revisionsWithoutNewsCountOnceTheLastNewsIsApplied() {
+    void revisionsWithoutChangesCountOnceTheLastChangeIsApplied() {
         node.sending(new Revision(3));
 
         assertThat(node.skipped(new Revision(4))).isEmpty();
@@ -27,7 +27,7 @@ class AcknowledgementsTest {
     }
 
     @Test
-    void anAnswerToOnePictureDoesNotCountForTheNext() {
+    void aResponseToOneNodeStateDoesNotCountForTheNext() {
         node.sending(new Revision(3));
         node.sending(new Revision(4));
 

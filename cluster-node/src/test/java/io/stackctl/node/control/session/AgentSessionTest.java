@@ -93,7 +93,7 @@ final class AgentSessionTest {
     }
 
     @Test
-    void aNodeThatDiesWhileSomethingLargeIsOnItsWayIsLostAsSoonAsAnyOther() throws Exception {
+    void aNodeThatDiesWhileSomethingLargeIsInTransitIsLostAsSoonAsAnyOther() throws Exception {
         // The send timeout would also end the session, but later.
         assertThat(ControlPlaneFixture.LIMIT).isLessThan(Limits.SEND_WAIT);
         var session = world.session(new Outbox<>(new Peer(2)), true);
@@ -140,7 +140,7 @@ final class AgentSessionTest {
 
     private static ManagerMessage awaitMessage(AgentSession session, Peer peer, Predicate<ManagerMessage> wanted) {
         return Await.value("a message", ControlPlaneFixture.LIMIT, () -> {
-            session.heard();
+            session.messageHandled();
             return peer.taken.stream().filter(wanted).findFirst();
         });
     }
@@ -172,7 +172,7 @@ final class AgentSessionTest {
         var session = world.session(new Outbox<>(peer), taken);
         var thread = Thread.ofVirtual().start(session::run);
         Await.until("the config", ControlPlaneFixture.LIMIT, () -> {
-            session.heard();
+            session.messageHandled();
             return peer.taken.stream().mapToInt(AgentSessionTest::contentBytes).sum() == bytes;
         });
         session.end();

@@ -34,8 +34,8 @@ class CommandRelayTest {
         passage.complete();
         passage.input(TYPED);
         passage.endInput();
-        assertThat(node.heard).containsExactly(TYPED);
-        assertThat(client.heard).containsExactly(CODE);
+        assertThat(node.received).containsExactly(TYPED);
+        assertThat(client.received).containsExactly(CODE);
         assertThat(ends).hasSize(1);
     }
 
@@ -43,21 +43,21 @@ class CommandRelayTest {
     void aClientThatHasSentAllBeforeTheNodeCallsBackEndsTheInput() {
         passage.endInput();
         passage.join(node);
-        assertThat(node.heard).containsExactly(END);
+        assertThat(node.received).containsExactly(END);
     }
 
     @Test
-    void neitherSideIsAskedForMoreThanTheOtherHasRoomFor() {
+    void neitherSideIsSentMoreThanTheOtherHasRoomFor() {
         node.ready = false;
         passage.join(node);
-        assertThat(client.asked).isZero();
-        assertThat(node.asked).isEqualTo(1);
+        assertThat(client.requested).isZero();
+        assertThat(node.requested).isEqualTo(1);
         node.ready = true;
         client.ready = false;
         passage.more();
         passage.output(CODE);
-        assertThat(client.asked).isEqualTo(1);
-        assertThat(node.asked).isEqualTo(1);
+        assertThat(client.requested).isEqualTo(1);
+        assertThat(node.requested).isEqualTo(1);
     }
 
     @Test
@@ -75,15 +75,15 @@ class CommandRelayTest {
 
     /** One side's stream. Like gRPC, it throws if it is used after it has ended. */
     private static final class Side<M> extends ServerCallStreamObserver<M> {
-        private final List<M> heard = new ArrayList<>();
+        private final List<M> received = new ArrayList<>();
         private boolean ready = true;
         private boolean over;
-        private int asked;
+        private int requested;
 
         @Override
         public void onNext(M message) {
             requireOpen();
-            heard.add(message);
+            received.add(message);
         }
 
         @Override
@@ -110,7 +110,7 @@ class CommandRelayTest {
 
         @Override
         public void request(int count) {
-            asked += count;
+            requested += count;
         }
 
         @Override

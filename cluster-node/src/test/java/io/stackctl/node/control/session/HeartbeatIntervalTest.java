@@ -35,27 +35,27 @@ class HeartbeatIntervalTest {
         var placed = Table.<NodeId, Table<TaskKey, TaskAssignment>>empty()
                 .with(NODE, Table.<TaskKey, TaskAssignment>empty().with(task.key(), task));
         var idle = cluster(2_000);
-        var pictures = new Pictures(idle.state(), placed, idle.names(), idle.frontends(), idle.common());
+        var nodeStates = new Pictures(idle.state(), placed, idle.names(), idle.frontends(), idle.common());
 
-        assertThat(HeartbeatInterval.scaled(pictures, NODE)).isEqualTo(Limits.HEARTBEAT);
-        assertThat(HeartbeatInterval.scaled(pictures, LargeCluster.nodeId(1))).isEqualTo(Duration.ofSeconds(4));
+        assertThat(HeartbeatInterval.scaled(nodeStates, NODE)).isEqualTo(Limits.HEARTBEAT);
+        assertThat(HeartbeatInterval.scaled(nodeStates, LargeCluster.nodeId(1))).isEqualTo(Duration.ofSeconds(4));
     }
 
     @Test
-    void aShorterHeartbeatCountsOnlyWhenTheNodeCanHaveHeardOfIt() {
+    void aShorterHeartbeatCountsOnlyWhenTheNodeCanHaveLearnedOfIt() {
         var pace = new HeartbeatInterval(Duration.ofHours(1));
-        pace.tell(Duration.ofMinutes(1));
-        assertThat(pace.patience()).isEqualTo(Duration.ofHours(3));
+        pace.announce(Duration.ofMinutes(1));
+        assertThat(pace.silenceLimit()).isEqualTo(Duration.ofHours(3));
 
         var quick = new HeartbeatInterval(Duration.ofNanos(1));
-        quick.tell(Duration.ZERO);
-        assertThat(quick.patience()).isEqualTo(Duration.ZERO);
+        quick.announce(Duration.ZERO);
+        assertThat(quick.silenceLimit()).isEqualTo(Duration.ZERO);
     }
 
     @Test
     void aLongerHeartbeatCountsAtOnce() {
         var pace = new HeartbeatInterval(Duration.ofMinutes(1));
-        pace.tell(Duration.ofHours(1));
-        assertThat(pace.patience()).isEqualTo(Duration.ofHours(3));
+        pace.announce(Duration.ofHours(1));
+        assertThat(pace.silenceLimit()).isEqualTo(Duration.ofHours(3));
     }
 }

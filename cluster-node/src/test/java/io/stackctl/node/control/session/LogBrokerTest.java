@@ -32,7 +32,7 @@ class LogBrokerTest {
     }
 
     @Test
-    void aNodeWhoseClientHasGoneIsAnsweredOnceHoweverMuchItSays() {
+    void aNodeWhoseClientHasGoneGetsAResponseOnceHoweverMuchItReports() {
         var calls = new Calls();
         var stream = new LogBroker().publish(calls, new Caller.Local());
         stream.onNext(LogChunk.newBuilder().setRequestId("gone").build());

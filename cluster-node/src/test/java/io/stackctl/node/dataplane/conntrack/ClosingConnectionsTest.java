@@ -15,12 +15,12 @@ class ClosingConnectionsTest {
     private static final InetAddress FIRST = InetAddress.ofLiteral("10.0.0.1");
     private static final InetAddress SECOND = InetAddress.ofLiteral("10.0.0.2");
 
-    private final List<Set<InetAddress>> looks = new CopyOnWriteArrayList<>();
+    private final List<Set<InetAddress>> checks = new CopyOnWriteArrayList<>();
     private IntFunction<Set<InetAddress>> connectedAtLook = _ -> Set.of();
     private final ClosingConnections closing = new ClosingConnections(
             tasks -> {
-                looks.add(tasks);
-                return connectedAtLook.apply(looks.size());
+                checks.add(tasks);
+                return connectedAtLook.apply(checks.size());
             },
             Duration.ZERO);
 
@@ -30,26 +30,26 @@ class ClosingConnectionsTest {
     }
 
     @Test
-    void aTaskIsLookedAfterUntilItsLastConnectionIsClosed() throws Exception {
-        connectedAtLook = look -> look < 3 ? Set.of(SECOND) : Set.of();
+    void aTaskIsMonitoredUntilItsLastConnectionIsClosed() throws Exception {
+        connectedAtLook = check -> check < 3 ? Set.of(SECOND) : Set.of();
         lookAfter(FIRST, SECOND);
-        assertThat(looks).containsExactly(Set.of(FIRST, SECOND), Set.of(SECOND), Set.of(SECOND));
+        assertThat(checks).containsExactly(Set.of(FIRST, SECOND), Set.of(SECOND), Set.of(SECOND));
     }
 
     @Test
-    void oneThatLeavesDuringALookGetsItsOwn() throws Exception {
-        connectedAtLook = look -> {
-            closing.add(look == 1 ? List.of(SECOND) : List.of());
+    void oneThatLeavesDuringACheckGetsItsOwn() throws Exception {
+        connectedAtLook = check -> {
+            closing.add(check == 1 ? List.of(SECOND) : List.of());
             return Set.of();
         };
         lookAfter(FIRST);
-        assertThat(looks).containsExactly(Set.of(FIRST), Set.of(SECOND));
+        assertThat(checks).containsExactly(Set.of(FIRST), Set.of(SECOND));
     }
 
     @Test
     void aConnectionThatStaysIsGivenUp() throws Exception {
         connectedAtLook = _ -> Set.of(FIRST);
         lookAfter(FIRST);
-        assertThat(looks).hasSize(ClosingConnections.MOST_LOOKS);
+        assertThat(checks).hasSize(ClosingConnections.MAX_SCANS);
     }
 }

@@ -12,9 +12,9 @@ import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
 
 class EndingConnectionsTest {
-    private static final ConnectionSelector FIRST = ConnectionSelector.answeredBy(InetAddress.ofLiteral("10.0.0.1"));
-    private static final ConnectionSelector SECOND = ConnectionSelector.answeredBy(InetAddress.ofLiteral("10.0.0.2"));
-    private static final ConnectionSelector THIRD = ConnectionSelector.answeredBy(InetAddress.ofLiteral("10.0.0.3"));
+    private static final ConnectionSelector FIRST = ConnectionSelector.servedBy(InetAddress.ofLiteral("10.0.0.1"));
+    private static final ConnectionSelector SECOND = ConnectionSelector.servedBy(InetAddress.ofLiteral("10.0.0.2"));
+    private static final ConnectionSelector THIRD = ConnectionSelector.servedBy(InetAddress.ofLiteral("10.0.0.3"));
 
     private final BlockingQueue<Set<ConnectionSelector>> begun = new LinkedBlockingQueue<>();
     private final Semaphore mayEnd = new Semaphore(0);
@@ -40,16 +40,16 @@ class EndingConnectionsTest {
     void onlyAnAddressThatIsStillToBeForgottenIsWaitedFor() throws InterruptedException {
         ending.add(List.of(FIRST));
         assertThat(begun.take()).containsExactly(FIRST);
-        ending.await(SECOND.answering()::equals);
+        ending.await(SECOND.replyAddress()::equals);
 
-        var asked = new CompletableFuture<Boolean>();
-        var _ = asked.thenRun(mayEnd::release);
+        var requested = new CompletableFuture<Boolean>();
+        var _ = requested.thenRun(mayEnd::release);
         ending.await(address -> {
-            asked.complete(true);
-            return address.equals(FIRST.answering());
+            requested.complete(true);
+            return address.equals(FIRST.replyAddress());
         });
 
-        assertThat(asked).isDone();
+        assertThat(requested).isDone();
         assertThat(mayEnd.availablePermits()).as("the table scan has finished").isZero();
     }
 }

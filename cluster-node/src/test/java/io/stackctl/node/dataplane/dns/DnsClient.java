@@ -34,25 +34,25 @@ record DnsClient(InetAddress from, InetSocketAddress server) {
     private static final int TIMEOUT_MILLIS = 10_000;
 
     /** A DNS response, simplified for assertions. */
-    record Answer(int code, boolean truncated, List<String> values, int bytes) {
-        static Answer none(int code) {
-            return new Answer(code, false, List.of(), 0);
+    record Response(int code, boolean truncated, List<String> values, int bytes) {
+        static Response none(int code) {
+            return new Response(code, false, List.of(), 0);
         }
 
-        Answer withoutSize() {
-            return new Answer(code, truncated, values, 0);
+        Response withoutSize() {
+            return new Response(code, truncated, values, 0);
         }
     }
 
-    Answer ask(String name, DnsRecordType type) throws IOException {
+    Response query(String name, DnsRecordType type) throws IOException {
         return decode(exchange(query(7, name, type, 0)));
     }
 
-    Answer askWithEdns(String name, DnsRecordType type, int payload) throws IOException {
+    Response queryWithEdns(String name, DnsRecordType type, int payload) throws IOException {
         return decode(exchange(query(7, name, type, payload)));
     }
 
-    Answer askOverTcp(String name, DnsRecordType type) throws IOException {
+    Response queryOverTcp(String name, DnsRecordType type) throws IOException {
         try (var socket = new Socket()) {
             socket.bind(new InetSocketAddress(from, 0));
             socket.setSoTimeout(TIMEOUT_MILLIS);
@@ -63,9 +63,9 @@ record DnsClient(InetAddress from, InetSocketAddress server) {
             out.write(query);
             out.flush();
             var in = new DataInputStream(socket.getInputStream());
-            var answer = new byte[in.readUnsignedShort()];
-            in.readFully(answer);
-            return decode(answer);
+            var response = new byte[in.readUnsignedShort()];
+            in.readFully(response);
+            return decode(response);
         }
     }
 
@@ -111,7 +111,7 @@ record DnsClient(InetAddress from, InetSocketAddress server) {
         }
     }
 
-    static Answer decode(byte[] message) throws UnknownHostException {
+    static Response decode(byte[] message) throws UnknownHostException {
         var local = new InetSocketAddress(InetAddress.getLoopbackAddress(), 1);
         var channel = new EmbeddedChannel(new DatagramDnsResponseDecoder());
         channel.writeInbound(new DatagramPacket(Unpooled.wrappedBuffer(message), local, local));
@@ -120,10 +120,10 @@ record DnsClient(InetAddress from, InetSocketAddress server) {
         for (int i = 0; i < response.count(DnsSection.ANSWER); i++) {
             values.add(value(response.recordAt(DnsSection.ANSWER, i)));
         }
-        var answer =
-                new Answer(response.code().intValue(), response.isTruncated(), List.copyOf(values), message.length);
+        var reply =
+                new Response(response.code().intValue(), response.isTruncated(), List.copyOf(values), message.length);
         response.release();
-        return answer;
+        return reply;
     }
 
     private static String value(DnsRecord record) throws UnknownHostException {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.handler.codec.dns.DnsRecordType;
 import io.stackctl.node.FreePorts;
-import io.stackctl.node.dataplane.dns.DnsClient.Answer;
+import io.stackctl.node.dataplane.dns.DnsClient.Response;
 import io.stackctl.node.dataplane.dns.DnsTable.Client;
 import io.stackctl.node.dataplane.dns.DnsTable.Outside;
 import io.stackctl.node.dataplane.dns.DnsTable.Zone;
@@ -41,14 +41,14 @@ final class DnsServerTest {
     private static final InetAddress OTHER_GATEWAY = InetAddress.ofLiteral("127.0.0.2");
     private static final InetAddress SHOP_CLIENT = InetAddress.ofLiteral("127.0.0.21");
     private static final InetAddress BLOG_CLIENT = InetAddress.ofLiteral("127.0.0.22");
-    private static final InetAddress STRANGER = InetAddress.ofLiteral("127.0.0.23");
+    private static final InetAddress UNKNOWN = InetAddress.ofLiteral("127.0.0.23");
     private static final InetAddress FIRST = InetAddress.ofLiteral("127.0.0.11");
     private static final InetAddress SECOND = InetAddress.ofLiteral("127.0.0.12");
 
     private static EventLoops loops;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private int port;
     private int upstreamPort;
@@ -81,7 +81,7 @@ final class DnsServerTest {
         server = new DnsServer(
                 loops,
                 new DnsSettings(
-                        folder.resolve("resolv.conf"),
+                        directory.resolve("resolv.conf"),
                         port,
                         upstreamPort,
                         upstreamTimeout,
@@ -131,74 +131,76 @@ final class DnsServerTest {
     @Test
     void aContainerGetsTheNamesOfItsOwnNetworksAndOfNoOther() throws IOException {
         try (var upstream = FakeResolver.saying(upstream(FIRST), "9.9.9.9")) {
-            assertThat(from(SHOP_CLIENT).ask("web.", DnsRecordType.A).values())
+            assertThat(from(SHOP_CLIENT).query("web.", DnsRecordType.A).values())
                     .containsExactlyInAnyOrder("10.1.0.1", "10.1.0.2", "10.1.0.3");
-            assertThat(from(BLOG_CLIENT).ask("web.", DnsRecordType.A).values()).containsExactly("10.1.0.77");
-            assertThat(upstream.asked()).isEmpty();
+            assertThat(from(BLOG_CLIENT).query("web.", DnsRecordType.A).values())
+                    .containsExactly("10.1.0.77");
+            assertThat(upstream.requested()).isEmpty();
 
-            assertThat(from(BLOG_CLIENT).ask("many.", DnsRecordType.A).values()).containsExactly("9.9.9.9");
-            assertThat(from(STRANGER).ask("web.", DnsRecordType.A).values()).containsExactly("9.9.9.9");
-            assertThat(upstream.asked()).hasSize(2);
+            assertThat(from(BLOG_CLIENT).query("many.", DnsRecordType.A).values())
+                    .containsExactly("9.9.9.9");
+            assertThat(from(UNKNOWN).query("web.", DnsRecordType.A).values()).containsExactly("9.9.9.9");
+            assertThat(upstream.requested()).hasSize(2);
         }
     }
 
     @Test
-    void aNameInTwoNetworksIsAnsweredByTheFirstThatHasAddressesForIt() throws IOException {
-        assertThat(from(SHOP_CLIENT).ask("db.", DnsRecordType.A).values()).containsExactly("10.1.0.200");
-        assertThat(from(SHOP_CLIENT).ask("idle.", DnsRecordType.A).values()).containsExactly("10.1.0.91");
+    void aNameInTwoNetworksIsResolvedByTheFirstThatHasAddressesForIt() throws IOException {
+        assertThat(from(SHOP_CLIENT).query("db.", DnsRecordType.A).values()).containsExactly("10.1.0.200");
+        assertThat(from(SHOP_CLIENT).query("idle.", DnsRecordType.A).values()).containsExactly("10.1.0.91");
     }
 
     @Test
     void lettersCaseDoesNotMatter() throws IOException {
-        assertThat(from(BLOG_CLIENT).ask("wEB.", DnsRecordType.A).values()).containsExactly("10.1.0.77");
+        assertThat(from(BLOG_CLIENT).query("wEB.", DnsRecordType.A).values()).containsExactly("10.1.0.77");
     }
 
     @Test
-    void eachAnswerStartsWithTheNextAddressEvenWhenIpv6IsAskedForInBetween() throws IOException {
+    void eachResponseStartsWithTheNextAddressEvenWhenIpv6IsRequestedInBetween() throws IOException {
         var firsts = new TreeSet<String>();
         for (int i = 0; i < 3; i++) {
-            firsts.add(from(SHOP_CLIENT).ask("web.", DnsRecordType.A).values().getFirst());
-            from(SHOP_CLIENT).ask("web.", DnsRecordType.AAAA);
+            firsts.add(from(SHOP_CLIENT).query("web.", DnsRecordType.A).values().getFirst());
+            from(SHOP_CLIENT).query("web.", DnsRecordType.AAAA);
         }
         assertThat(firsts).containsExactly("10.1.0.1", "10.1.0.2", "10.1.0.3");
     }
 
     @Test
-    void aKnownNameWithoutTheAskedKindOfAddressIsEmptyAndNeverAskedElsewhere() throws IOException {
+    void aKnownNameWithoutTheRequestedKindOfAddressIsEmptyAndNeverQueriedElsewhere() throws IOException {
         try (var upstream = FakeResolver.saying(upstream(FIRST), "9.9.9.9")) {
-            assertThat(from(SHOP_CLIENT).ask("web.", DnsRecordType.AAAA).withoutSize())
-                    .isEqualTo(Answer.none(0));
-            assertThat(from(SHOP_CLIENT).ask("web.", DnsRecordType.MX).withoutSize())
-                    .isEqualTo(Answer.none(0));
+            assertThat(from(SHOP_CLIENT).query("web.", DnsRecordType.AAAA).withoutSize())
+                    .isEqualTo(Response.none(0));
+            assertThat(from(SHOP_CLIENT).query("web.", DnsRecordType.MX).withoutSize())
+                    .isEqualTo(Response.none(0));
             server.use(new DnsTable(
                     Map.of(SHOP_CLIENT, Client.on(List.of("shop"))),
                     Map.of("shop", new Zone(Map.of("idle", List.of()), Map.of()))));
-            assertThat(from(SHOP_CLIENT).ask("idle.", DnsRecordType.A).withoutSize())
-                    .isEqualTo(Answer.none(0));
-            assertThat(upstream.asked()).isEmpty();
+            assertThat(from(SHOP_CLIENT).query("idle.", DnsRecordType.A).withoutSize())
+                    .isEqualTo(Response.none(0));
+            assertThat(upstream.requested()).isEmpty();
         }
     }
 
     @Test
     void anAddressOfOursIsGivenItsNameBack() throws IOException {
         assertThat(from(SHOP_CLIENT)
-                        .ask("1.0.1.10.in-addr.arpa.", DnsRecordType.PTR)
+                        .query("1.0.1.10.in-addr.arpa.", DnsRecordType.PTR)
                         .values())
                 .containsExactly("shop_web.1.k3x.");
     }
 
     @Test
-    void anAnswerThatIsTooLongForTheClientIsCutAndComesWholeOverTcpOrEdns() throws IOException {
-        Answer plain = from(SHOP_CLIENT).ask("many.", DnsRecordType.A);
+    void aResponseThatIsTooLongForTheClientIsCutAndComesWholeOverTcpOrEdns() throws IOException {
+        Response plain = from(SHOP_CLIENT).query("many.", DnsRecordType.A);
         assertThat(plain.truncated()).isTrue();
         assertThat(plain.bytes()).isLessThanOrEqualTo(512);
         assertThat(plain.values()).hasSizeGreaterThan(20);
 
-        Answer overTcp = from(SHOP_CLIENT).askOverTcp("many.", DnsRecordType.A);
+        Response overTcp = from(SHOP_CLIENT).queryOverTcp("many.", DnsRecordType.A);
         assertThat(overTcp.truncated()).isFalse();
         assertThat(overTcp.values()).hasSize(60);
 
-        Answer edns = from(SHOP_CLIENT).askWithEdns("many.", DnsRecordType.A, 1232);
+        Response edns = from(SHOP_CLIENT).queryWithEdns("many.", DnsRecordType.A, 1232);
         assertThat(edns.truncated()).isFalse();
         assertThat(edns.values()).hasSize(60);
     }
@@ -210,7 +212,7 @@ final class DnsServerTest {
         var connections = new ArrayList<Socket>();
         try {
             for (int task = 0; task < 200; task++) {
-                var first = client.ask("tasks.large.", DnsRecordType.A);
+                var first = client.query("tasks.large.", DnsRecordType.A);
                 assertThat(first.truncated()).isTrue();
                 seenWithoutTcp.add(first.values().getFirst());
                 connections.add(new Socket(GATEWAY, port, SHOP_CLIENT, 0));
@@ -219,12 +221,14 @@ final class DnsServerTest {
             assertThat(seenWithoutTcp)
                     .as("truncated responses rotate through all tasks")
                     .hasSize(200);
-            assertThat(client.askOverTcp("tasks.large.", DnsRecordType.A).values())
+            assertThat(client.queryOverTcp("tasks.large.", DnsRecordType.A).values())
                     .hasSize(200)
                     .doesNotHaveDuplicates();
-            assertThat(client.askWithEdns("tasks.large.", DnsRecordType.A, 4096).values())
+            assertThat(client.queryWithEdns("tasks.large.", DnsRecordType.A, 4096)
+                            .values())
                     .hasSize(200);
-            assertThat(client.askWithEdns("tasks.large.", DnsRecordType.A, 1232).truncated())
+            assertThat(client.queryWithEdns("tasks.large.", DnsRecordType.A, 1232)
+                            .truncated())
                     .isTrue();
         } finally {
             for (var connection : connections) {
@@ -240,20 +244,20 @@ final class DnsServerTest {
                 DatagramSocket greedy = from(SHOP_CLIENT).open();
                 DatagramSocket other = from(BLOG_CLIENT).open()) {
             DnsClient.send(greedy, DnsClient.query(1, "a.example.", DnsRecordType.A, 0));
-            assertThat(silent.asked().take()).isNotEmpty();
-            assertThat(from(SHOP_CLIENT).ask("b.example.", DnsRecordType.A).code())
+            assertThat(silent.requested().take()).isNotEmpty();
+            assertThat(from(SHOP_CLIENT).query("b.example.", DnsRecordType.A).code())
                     .isEqualTo(2);
 
             DnsClient.send(other, DnsClient.query(2, "c.example.", DnsRecordType.A, 0));
 
-            assertThat(silent.asked().take())
+            assertThat(silent.requested().take())
                     .as("the other stack's query is forwarded")
                     .isNotEmpty();
         }
     }
 
     @Test
-    void bytesThatAreNoQuestionHurtNobody() throws IOException {
+    void bytesThatAreNoQueryHurtNothing() throws IOException {
         var random = new Random(42);
         DnsClient client = from(BLOG_CLIENT);
         try (DatagramSocket socket = client.open()) {
@@ -272,41 +276,41 @@ final class DnsServerTest {
     }
 
     @Test
-    void aQuestionThatCannotBeReadIsAFormatError() throws IOException {
+    void aQueryThatCannotBeReadIsAFormatError() throws IOException {
         byte[] query = DnsClient.query(7, "web.", DnsRecordType.A, 0);
         byte[] cut = Arrays.copyOf(query, query.length - 3);
         assertThat(from(BLOG_CLIENT).exchange(cut)).startsWith(0, 7, 0x81, 0x01).hasSize(12);
     }
 
     @Test
-    void whatTheHostAnswersArrivesUnchanged() throws IOException {
-        try (var upstream = FakeResolver.overUdp(upstream(FIRST), query -> List.of(mailAnswer(query)))) {
+    void theHostsResponseArrivesUnchanged() throws IOException {
+        try (var upstream = FakeResolver.overUdp(upstream(FIRST), query -> List.of(mailResponse(query)))) {
             byte[] query = DnsClient.query(0x1234, "example.org.", DnsRecordType.MX, 0);
-            assertThat(from(SHOP_CLIENT).exchange(query)).isEqualTo(mailAnswer(query));
-            assertThat(upstream.asked()).hasSize(1);
+            assertThat(from(SHOP_CLIENT).exchange(query)).isEqualTo(mailResponse(query));
+            assertThat(upstream.requested()).hasSize(1);
         }
     }
 
     /** An MX record whose name points back into the message. */
-    private static byte[] mailAnswer(byte[] query) {
-        byte[] answer = FakeResolver.bare(Arrays.copyOf(query, query.length + 18), 0x8180);
+    private static byte[] mailResponse(byte[] query) {
+        byte[] response = FakeResolver.bare(Arrays.copyOf(query, query.length + 18), 0x8180);
         byte[] record = {(byte) 0xC0, 12, 0, 15, 0, 1, 0, 0, 0, 60, 0, 6, 0, 10, 1, 'm', (byte) 0xC0, 12};
-        System.arraycopy(record, 0, answer, query.length, record.length);
-        answer[7] = 1;
-        return answer;
+        System.arraycopy(record, 0, response, query.length, record.length);
+        response[7] = 1;
+        return response;
     }
 
     @Test
-    void aSilentResolverIsFollowedByTheNextAndThenAskedLast() throws IOException {
+    void aSilentResolverIsFollowedByTheNextAndThenQueriedLast() throws IOException {
         restart(Duration.ofSeconds(1), 16);
         try (var silent = FakeResolver.silent(upstream(FIRST));
                 var second = FakeResolver.saying(upstream(SECOND), "9.9.9.9")) {
-            assertThat(from(STRANGER).ask("example.org.", DnsRecordType.A).values())
+            assertThat(from(UNKNOWN).query("example.org.", DnsRecordType.A).values())
                     .containsExactly("9.9.9.9");
-            assertThat(from(STRANGER).ask("example.org.", DnsRecordType.A).values())
+            assertThat(from(UNKNOWN).query("example.org.", DnsRecordType.A).values())
                     .containsExactly("9.9.9.9");
-            assertThat(silent.asked()).hasSize(1);
-            assertThat(second.asked()).hasSize(2);
+            assertThat(silent.requested()).hasSize(1);
+            assertThat(second.requested()).hasSize(2);
         }
     }
 
@@ -315,9 +319,9 @@ final class DnsServerTest {
         try (var second = FakeResolver.saying(upstream(SECOND), "9.9.9.9")) {
             // With a 30 s timeout, the response arrives in time only if the kernel's "unreachable" error triggers the
             // fallback.
-            assertThat(from(STRANGER).ask("example.org.", DnsRecordType.A).values())
+            assertThat(from(UNKNOWN).query("example.org.", DnsRecordType.A).values())
                     .containsExactly("9.9.9.9");
-            assertThat(second.asked()).hasSize(1);
+            assertThat(second.requested()).hasSize(1);
         }
     }
 
@@ -325,25 +329,25 @@ final class DnsServerTest {
     void aResolverThatRefusesIsFollowedByTheNextAtOnce() throws IOException {
         try (var refusing = FakeResolver.overUdp(upstream(FIRST), query -> List.of(FakeResolver.bare(query, 0x8185)));
                 var second = FakeResolver.saying(upstream(SECOND), "9.9.9.9")) {
-            assertThat(from(STRANGER).ask("example.org.", DnsRecordType.A).values())
+            assertThat(from(UNKNOWN).query("example.org.", DnsRecordType.A).values())
                     .containsExactly("9.9.9.9");
-            assertThat(refusing.asked()).hasSize(1);
-            assertThat(second.asked()).hasSize(1);
+            assertThat(refusing.requested()).hasSize(1);
+            assertThat(second.requested()).hasSize(1);
         }
     }
 
     @Test
-    void anAnswerToAnotherQuestionIsNotTakenForOurs() throws IOException {
+    void aResponseToAnotherQueryIsNotTakenForOurs() throws IOException {
         try (var upstream = FakeResolver.overUdp(upstream(FIRST), query -> {
-            byte[] wrongId = FakeResolver.addressAnswer(query, "6.6.6.6");
+            byte[] wrongId = FakeResolver.addressResponse(query, "6.6.6.6");
             wrongId[1]++;
-            byte[] wrongName = FakeResolver.addressAnswer(query, "6.6.6.7");
+            byte[] wrongName = FakeResolver.addressResponse(query, "6.6.6.7");
             wrongName[14]++;
-            return List.of(wrongId, wrongName, FakeResolver.addressAnswer(query, "9.9.9.9"));
+            return List.of(wrongId, wrongName, FakeResolver.addressResponse(query, "9.9.9.9"));
         })) {
-            assertThat(from(STRANGER).ask("example.org.", DnsRecordType.A).values())
+            assertThat(from(UNKNOWN).query("example.org.", DnsRecordType.A).values())
                     .containsExactly("9.9.9.9");
-            assertThat(upstream.asked()).hasSize(1);
+            assertThat(upstream.requested()).hasSize(1);
         }
     }
 
@@ -352,58 +356,59 @@ final class DnsServerTest {
         try (var upstream = new FakeResolver(
                 upstream(FIRST),
                 query -> List.of(FakeResolver.bare(query, 0x8380)),
-                query -> FakeResolver.addressAnswer(query, "9.9.9.9"))) {
-            assertThat(from(STRANGER).ask("example.org.", DnsRecordType.A).truncated())
+                query -> FakeResolver.addressResponse(query, "9.9.9.9"))) {
+            assertThat(from(UNKNOWN).query("example.org.", DnsRecordType.A).truncated())
                     .isTrue();
-            assertThat(from(STRANGER)
-                            .askOverTcp("example.org.", DnsRecordType.A)
+            assertThat(from(UNKNOWN)
+                            .queryOverTcp("example.org.", DnsRecordType.A)
                             .values())
                     .containsExactly("9.9.9.9");
-            assertThat(upstream.asked()).hasSize(2);
+            assertThat(upstream.requested()).hasSize(2);
         }
     }
 
     @Test
-    void withoutAResolverTheAnswerIsAFailureAtOnce() throws IOException {
-        Files.delete(folder.resolve("resolv.conf"));
+    void withoutAResolverTheResponseIsAFailureAtOnce() throws IOException {
+        Files.delete(directory.resolve("resolv.conf"));
         restart(Duration.ofSeconds(30), 16);
-        assertThat(from(STRANGER).ask("example.org.", DnsRecordType.A).code()).isEqualTo(2);
+        assertThat(from(UNKNOWN).query("example.org.", DnsRecordType.A).code()).isEqualTo(2);
         resolvers(GATEWAY);
         restart(Duration.ofSeconds(30), 16);
-        assertThat(from(STRANGER).ask("example.org.", DnsRecordType.A).code())
+        assertThat(from(UNKNOWN).query("example.org.", DnsRecordType.A).code())
                 .as("forwarding to the server itself would loop forever")
                 .isEqualTo(2);
     }
 
     @Test
-    void questionsBeyondTheLimitFailAtOnceWhileTheOthersWait() throws Exception {
+    void queriesBeyondTheLimitFailAtOnceWhileTheOthersWait() throws Exception {
         restart(Duration.ofSeconds(30), 2);
         try (var silent = FakeResolver.silent(upstream(FIRST));
-                DatagramSocket waiting = from(STRANGER).open()) {
+                DatagramSocket waiting = from(UNKNOWN).open()) {
             DnsClient.send(waiting, DnsClient.query(1, "a.example.", DnsRecordType.A, 0));
             DnsClient.send(waiting, DnsClient.query(2, "b.example.", DnsRecordType.A, 0));
-            assertThat(silent.asked().take()).isNotEmpty();
-            assertThat(silent.asked().take()).isNotEmpty();
-            assertThat(from(STRANGER).ask("c.example.", DnsRecordType.A).code()).isEqualTo(2);
-            assertThat(silent.asked()).isEmpty();
+            assertThat(silent.requested().take()).isNotEmpty();
+            assertThat(silent.requested().take()).isNotEmpty();
+            assertThat(from(UNKNOWN).query("c.example.", DnsRecordType.A).code())
+                    .isEqualTo(2);
+            assertThat(silent.requested()).isEmpty();
         }
     }
 
     @Test
-    void aContainerAsksTheServersOfItsServiceOrNobody() throws IOException {
+    void aContainerQueriesTheServersOfItsServiceOrNothing() throws IOException {
         server.use(new DnsTable(
                 Map.of(
                         SHOP_CLIENT, new Client(List.of(), Optional.empty(), new Outside.Servers(List.of(SECOND))),
-                        BLOG_CLIENT, new Client(List.of(), Optional.empty(), new Outside.Nobody())),
+                        BLOG_CLIENT, new Client(List.of(), Optional.empty(), new Outside.NoResolver())),
                 Map.of()));
         try (var first = FakeResolver.saying(upstream(FIRST), "1.1.1.1");
                 var second = FakeResolver.saying(upstream(SECOND), "2.2.2.2")) {
-            assertThat(from(SHOP_CLIENT).ask("example.org.", DnsRecordType.A).values())
+            assertThat(from(SHOP_CLIENT).query("example.org.", DnsRecordType.A).values())
                     .containsExactly("2.2.2.2");
-            assertThat(from(BLOG_CLIENT).ask("example.org.", DnsRecordType.A).code())
+            assertThat(from(BLOG_CLIENT).query("example.org.", DnsRecordType.A).code())
                     .isEqualTo(5);
-            assertThat(first.asked()).isEmpty();
-            assertThat(second.asked()).hasSize(1);
+            assertThat(first.requested()).isEmpty();
+            assertThat(second.requested()).hasSize(1);
         }
     }
 
@@ -414,7 +419,7 @@ final class DnsServerTest {
         assertThat(failures).extracting(DnsServer.ListenFailure::address).containsExactly(missing);
         assertThat(server.listening()).containsExactlyInAnyOrder(GATEWAY, OTHER_GATEWAY);
         var other = new DnsClient(BLOG_CLIENT, new InetSocketAddress(OTHER_GATEWAY, port));
-        assertThat(other.ask("web.", DnsRecordType.A).values()).containsExactly("10.1.0.77");
+        assertThat(other.query("web.", DnsRecordType.A).values()).containsExactly("10.1.0.77");
 
         assertThat(server.listenOn(Set.of(OTHER_GATEWAY))).isEmpty();
         try (var taken = new ServerSocket(port, 1, GATEWAY)) {
@@ -423,7 +428,7 @@ final class DnsServerTest {
                     .satisfies(failure -> assertThat(failure.reason()).contains("tcp port " + taken.getLocalPort()));
         }
         assertThat(server.listenOn(Set.of(GATEWAY, OTHER_GATEWAY))).isEmpty();
-        assertThat(from(BLOG_CLIENT).ask("web.", DnsRecordType.A).values()).containsExactly("10.1.0.77");
+        assertThat(from(BLOG_CLIENT).query("web.", DnsRecordType.A).values()).containsExactly("10.1.0.77");
     }
 
     private DnsClient from(InetAddress client) {
@@ -439,6 +444,6 @@ final class DnsServerTest {
         for (InetAddress address : addresses) {
             text.append("nameserver ").append(address.getHostAddress()).append('\n');
         }
-        Files.writeString(folder.resolve("resolv.conf"), text);
+        Files.writeString(directory.resolve("resolv.conf"), text);
     }
 }

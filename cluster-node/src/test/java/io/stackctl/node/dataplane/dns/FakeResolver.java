@@ -18,20 +18,21 @@ import java.util.function.Function;
 final class FakeResolver implements AutoCloseable {
     private final DatagramSocket udp;
     private final ServerSocket tcp;
-    private final BlockingQueue<byte[]> asked = new LinkedBlockingQueue<>();
+    private final BlockingQueue<byte[]> requested = new LinkedBlockingQueue<>();
 
     /** Responds to each UDP query with all datagrams in the list, in order. */
     FakeResolver(InetSocketAddress address, Function<byte[], List<byte[]>> overUdp, Function<byte[], byte[]> overTcp)
             throws IOException {
         udp = new DatagramSocket(address);
         tcp = new ServerSocket(address.getPort(), 50, address.getAddress());
-        Thread.ofVirtual().start(() -> untilClosed(() -> answerUdp(overUdp)));
-        Thread.ofVirtual().start(() -> untilClosed(() -> answerTcp(overTcp)));
+        Thread.ofVirtual().start(() -> untilClosed(() -> serveUdp(overUdp)));
+        Thread.ofVirtual().start(() -> untilClosed(() -> serveTcp(overTcp)));
     }
 
     /** Over TCP, this resolver echoes each query, which is not a valid response. */
-    static FakeResolver overUdp(InetSocketAddress address, Function<byte[], List<byte[]>> answers) throws IOException {
-        return new FakeResolver(address, answers, query -> query);
+    static FakeResolver overUdp(InetSocketAddress address, Function<byte[], List<byte[]>> responses)
+            throws IOException {
+        return new FakeResolver(address, responses, query -> query);
     }
 
     static FakeResolver silent(InetSocketAddress address) throws IOException {
@@ -39,49 +40,50 @@ final class FakeResolver implements AutoCloseable {
     }
 
     static FakeResolver saying(InetSocketAddress address, String ip) throws IOException {
-        return new FakeResolver(address, query -> List.of(addressAnswer(query, ip)), query -> addressAnswer(query, ip));
+        return new FakeResolver(
+                address, query -> List.of(addressResponse(query, ip)), query -> addressResponse(query, ip));
     }
 
     /** Builds a response with one A record. The query must have no additional records. */
-    static byte[] addressAnswer(byte[] query, String ip) {
-        byte[] answer = Arrays.copyOf(query, query.length + 16);
-        answer[2] |= (byte) 0x80;
-        answer[7] = 1;
+    static byte[] addressResponse(byte[] query, String ip) {
+        byte[] response = Arrays.copyOf(query, query.length + 16);
+        response[2] |= (byte) 0x80;
+        response[7] = 1;
         byte[] record = {(byte) 0xC0, 12, 0, 1, 0, 1, 0, 0, 0, 60, 0, 4};
-        System.arraycopy(record, 0, answer, query.length, record.length);
-        System.arraycopy(InetAddress.ofLiteral(ip).getAddress(), 0, answer, query.length + 12, 4);
-        return answer;
+        System.arraycopy(record, 0, response, query.length, record.length);
+        System.arraycopy(InetAddress.ofLiteral(ip).getAddress(), 0, response, query.length + 12, 4);
+        return response;
     }
 
     /** Returns a copy of the query with the given bits in the two flag bytes. */
     static byte[] bare(byte[] query, int flags) {
-        byte[] answer = query.clone();
-        answer[2] = (byte) (flags >> 8);
-        answer[3] = (byte) flags;
-        return answer;
+        byte[] response = query.clone();
+        response[2] = (byte) (flags >> 8);
+        response[3] = (byte) flags;
+        return response;
     }
 
     /** Returns the queue of received UDP queries. */
-    BlockingQueue<byte[]> asked() {
-        return asked;
+    BlockingQueue<byte[]> requested() {
+        return requested;
     }
 
-    private void answerUdp(Function<byte[], List<byte[]>> answers) throws IOException {
+    private void serveUdp(Function<byte[], List<byte[]>> responses) throws IOException {
         var packet = new DatagramPacket(new byte[4096], 4096);
         udp.receive(packet);
         byte[] query = Arrays.copyOf(packet.getData(), packet.getLength());
-        asked.add(query);
-        for (byte[] answer : answers.apply(query)) {
-            udp.send(new DatagramPacket(answer, answer.length, packet.getSocketAddress()));
+        requested.add(query);
+        for (byte[] response : responses.apply(query)) {
+            udp.send(new DatagramPacket(response, response.length, packet.getSocketAddress()));
         }
     }
 
-    private void answerTcp(Function<byte[], byte[]> answer) throws IOException {
+    private void serveTcp(Function<byte[], byte[]> response) throws IOException {
         try (var socket = tcp.accept()) {
             var in = new DataInputStream(socket.getInputStream());
             var query = new byte[in.readUnsignedShort()];
             in.readFully(query);
-            byte[] bytes = answer.apply(query);
+            byte[] bytes = response.apply(query);
             var out = new DataOutputStream(socket.getOutputStream());
             out.writeShort(bytes.length);
             out.write(bytes);

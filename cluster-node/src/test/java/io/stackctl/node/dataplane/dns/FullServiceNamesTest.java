@@ -26,14 +26,14 @@ class FullServiceNamesTest {
         }
 
         @Override
-        public Optional<Client> client(InetAddress asking) {
-            return table.client(asking);
+        public Optional<Client> client(InetAddress client) {
+            return table.client(client);
         }
 
         @Override
         public Optional<List<InetAddress>> addresses(
-                String network, String name, Optional<String> stack, Optional<TaskKey> asker) {
-            return table.addresses(network, name, stack, asker);
+                String network, String name, Optional<String> stack, Optional<TaskKey> client) {
+            return table.addresses(network, name, stack, client);
         }
 
         @Override

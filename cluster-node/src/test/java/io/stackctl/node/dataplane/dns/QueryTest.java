@@ -14,20 +14,22 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 final class QueryTest {
     @Test
-    void readsWhatIsAskedAndHowLongTheAnswerMayBe() {
+    void readsWhatIsQueriedAndHowLongTheResponseMayBe() {
         assertThat(read("Web.Shop.", 0)).satisfies(query -> {
             assertThat(query.id()).isEqualTo(0xBEEF);
             assertThat(query.question().name()).isEqualTo("web.shop");
             assertThat(query.question().type()).isEqualTo(1);
-            assertThat(query.udpAnswerBytes(4096)).isEqualTo(512);
+            assertThat(query.udpResponseBytes(4096)).isEqualTo(512);
         });
-        assertThat(read("web.", 1232).udpAnswerBytes(4096)).isEqualTo(1232);
-        assertThat(read("web.", 100).udpAnswerBytes(4096)).as("RFC 6891, 6.2.3").isEqualTo(512);
-        assertThat(read("web.", 60_000).udpAnswerBytes(4096)).isEqualTo(4096);
+        assertThat(read("web.", 1232).udpResponseBytes(4096)).isEqualTo(1232);
+        assertThat(read("web.", 100).udpResponseBytes(4096))
+                .as("RFC 6891, 6.2.3")
+                .isEqualTo(512);
+        assertThat(read("web.", 60_000).udpResponseBytes(4096)).isEqualTo(4096);
     }
 
     @Test
-    void aDotInsideOfALabelDoesNotMakeItTwo() {
+    void aDotInsideOfALabelDoesNotSplitIt() {
         byte[] bytes = DnsClient.query(1, "aXb.", DnsRecordType.A, 0);
         bytes[14] = '.';
         assertThat(((Query) Query.read(bytes)).question().name()).isEqualTo("a\\.b");
@@ -42,20 +44,20 @@ final class QueryTest {
             for (int change = random.nextInt(4); change > 0 && bytes.length > 0; change--) {
                 bytes[random.nextInt(bytes.length)] = (byte) random.nextInt();
             }
-            assertThatCode(() -> answerIfReadable(bytes))
+            assertThatCode(() -> respondIfReadable(bytes))
                     .as("round %s: %s", round, Arrays.toString(bytes))
                     .doesNotThrowAnyException();
         }
     }
 
-    private static void answerIfReadable(byte[] bytes) {
+    private static void respondIfReadable(byte[] bytes) {
         switch (Query.read(bytes)) {
             case Query query -> {
-                Messages.addresses(query, List.of(InetAddress.getLoopbackAddress()), query.udpAnswerBytes(4096));
+                Messages.addresses(query, List.of(InetAddress.getLoopbackAddress()), query.udpResponseBytes(4096));
                 Messages.truncated(query);
                 Reply.of(bytes, query.id(), query);
             }
-            case Received.Unanswerable unanswerable -> Messages.headerOnly(unanswerable);
+            case Received.Malformed malformed -> Messages.headerOnly(malformed);
             case Received.Noise() -> {
                 // Dropped.
             }

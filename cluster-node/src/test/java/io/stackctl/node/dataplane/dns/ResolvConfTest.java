@@ -53,8 +53,8 @@ final class ResolvConfTest {
     }
 
     @Test
-    void aChangedOrDeletedFileIsNoticed(@TempDir Path folder) throws IOException {
-        Path path = folder.resolve("resolv.conf");
+    void aChangedOrDeletedFileIsNoticed(@TempDir Path directory) throws IOException {
+        Path path = directory.resolve("resolv.conf");
         var resolvConf = new ResolvConf(path, Duration.ZERO);
         assertThat(resolvConf.servers()).isEmpty();
         Files.writeString(path, "nameserver 10.0.0.2\n");
@@ -66,8 +66,8 @@ final class ResolvConfTest {
     }
 
     @Test
-    void theFileIsLeftAloneBetweenTwoChecks(@TempDir Path folder) throws IOException {
-        Path path = Files.writeString(folder.resolve("resolv.conf"), "nameserver 10.0.0.2\n");
+    void theFileIsLeftAloneBetweenTwoChecks(@TempDir Path directory) throws IOException {
+        Path path = Files.writeString(directory.resolve("resolv.conf"), "nameserver 10.0.0.2\n");
         var resolvConf = new ResolvConf(path, Duration.ofHours(1));
         assertThat(resolvConf.servers()).hasSize(1);
         Files.delete(path);

@@ -18,22 +18,22 @@ class ResponderTest {
 
     /** The host's resolvers do not know cluster names, and a program that gets their negative response gives up. */
     @Test
-    void whoAsksBeforeAnyNameIsKnownIsToldNothingAndNobodyElseIsAsked() {
+    void aClientThatQueriesBeforeAnyNameIsKnownGetsNothingAndNoUpstreamIsQueried() {
         try (var loops = EventLoops.start(1)) {
             var responder = new Responder(new Upstream(loops, DnsSettings.standard(Path.of("no-resolvers")), List::of));
-            var answers = new ArrayList<byte[]>();
+            var responses = new ArrayList<byte[]>();
             byte[] query = DnsClient.query(7, "web.", DnsRecordType.A, 0);
 
-            responder.overUdp(CLIENT, query, loops.group().next(), answers::add);
-            assertThat(answers).isEmpty();
+            responder.overUdp(CLIENT, query, loops.group().next(), responses::add);
+            assertThat(responses).isEmpty();
             assertThat(responder.passedOn()).isZero();
 
             var addresses = List.of(InetAddress.ofLiteral("10.1.0.1"));
             responder.use(new NameResolver(new DnsTable(
                     Map.of(CLIENT, Client.on(List.of("shop"))),
                     Map.of("shop", new Zone(Map.of("web", addresses), Map.of())))));
-            responder.overUdp(CLIENT, query, loops.group().next(), answers::add);
-            assertThat(answers).hasSize(1);
+            responder.overUdp(CLIENT, query, loops.group().next(), responses::add);
+            assertThat(responses).hasSize(1);
         }
     }
 }

@@ -86,8 +86,8 @@ class StackScopedNamesTest {
         return new Client(List.of(networks), Optional.of(stack), new Outside.HostResolvers());
     }
 
-    private List<InetAddress> found(InetAddress asking, String name) {
-        var question = new Question(name, DnsRecordType.A.intValue(), Query.CLASS_IN, 0);
-        return ((NameResolver.Found.Addresses) names.find(asking, question)).addresses();
+    private List<InetAddress> found(InetAddress client, String name) {
+        var query = new Question(name, DnsRecordType.A.intValue(), Query.CLASS_IN, 0);
+        return ((NameResolver.Found.Addresses) names.find(client, query)).addresses();
     }
 }

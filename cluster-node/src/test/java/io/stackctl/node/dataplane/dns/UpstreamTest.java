@@ -42,10 +42,10 @@ final class UpstreamTest {
     private final DnsServer server;
     private volatile List<InetAddress> ofEngine = List.of();
 
-    UpstreamTest(@TempDir Path folder) throws IOException {
+    UpstreamTest(@TempDir Path directory) throws IOException {
         port = FreePorts.next();
         upstreamPort = FreePorts.next();
-        var file = Files.writeString(folder.resolve("resolv.conf"), "nameserver " + OF_HOST.getHostAddress());
+        var file = Files.writeString(directory.resolve("resolv.conf"), "nameserver " + OF_HOST.getHostAddress());
         var settings = new DnsSettings(file, port, upstreamPort, Duration.ofMillis(50), Duration.ofSeconds(30), 16);
         server = new DnsServer(loops, settings, () -> ofEngine);
         assertThat(server.listenOn(Set.of(GATEWAY))).isEmpty();
@@ -64,10 +64,10 @@ final class UpstreamTest {
         try (var _ = FakeResolver.saying(at(OF_HOST), "192.0.2.1");
                 var _ = FakeResolver.saying(at(OF_ENGINE), "192.0.2.2");
                 var _ = FakeResolver.saying(at(OF_SERVICE), "192.0.2.3")) {
-            assertThat(ask(PLAIN_CLIENT)).containsExactly("192.0.2.1");
+            assertThat(query(PLAIN_CLIENT)).containsExactly("192.0.2.1");
             ofEngine = List.of(OF_ENGINE);
-            assertThat(ask(PLAIN_CLIENT)).containsExactly("192.0.2.2");
-            assertThat(ask(CLIENT_WITH_SERVERS)).containsExactly("192.0.2.3");
+            assertThat(query(PLAIN_CLIENT)).containsExactly("192.0.2.2");
+            assertThat(query(CLIENT_WITH_SERVERS)).containsExactly("192.0.2.3");
         }
     }
 
@@ -75,11 +75,11 @@ final class UpstreamTest {
     @Test
     void aSoleServerIsWaitedForLongerThanOneThatAnotherFollows() throws IOException {
         Function<byte[], List<byte[]>> slowly = query -> List.of(
-                FakeResolver.addressAnswer(query, ask(CLIENT_WITH_SERVERS).getFirst()));
+                FakeResolver.addressResponse(query, query(CLIENT_WITH_SERVERS).getFirst()));
         try (var _ = FakeResolver.overUdp(at(OF_HOST), slowly);
                 var _ = FakeResolver.silent(at(SILENT));
                 var _ = FakeResolver.saying(at(OF_SERVICE), "192.0.2.3")) {
-            assertThat(ask(PLAIN_CLIENT)).containsExactly("192.0.2.3");
+            assertThat(query(PLAIN_CLIENT)).containsExactly("192.0.2.3");
         }
     }
 
@@ -87,10 +87,10 @@ final class UpstreamTest {
         return new InetSocketAddress(address, upstreamPort);
     }
 
-    private List<String> ask(InetAddress client) {
+    private List<String> query(InetAddress client) {
         try {
             return new DnsClient(client, new InetSocketAddress(GATEWAY, port))
-                    .ask("example.org.", DnsRecordType.A)
+                    .query("example.org.", DnsRecordType.A)
                     .values();
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
@@ -100,20 +100,22 @@ final class UpstreamTest {
     @Test
     void resolversAreAProblemOnlyFromWhenTheyStopRespondingUntilTheyRespondAgain() throws IOException {
         assertThat(server.upstreamProblem()).isEmpty();
-        assertThat(ask(PLAIN_CLIENT)).isEmpty();
+        assertThat(query(PLAIN_CLIENT)).isEmpty();
         assertThatIOException().as("they have never responded").isThrownBy(server::upstreamProblem);
 
         try (var resolver = FakeResolver.saying(at(OF_HOST), "192.0.2.1")) {
-            ask(PLAIN_CLIENT);
+            query(PLAIN_CLIENT);
             assertThat(server.upstreamProblem()).isEmpty();
-            assertThat(resolver.asked()).as("a working resolver is not probed").hasSize(1);
+            assertThat(resolver.requested())
+                    .as("a working resolver is not probed")
+                    .hasSize(1);
         }
-        ask(CLIENT_WITH_SERVERS);
+        query(CLIENT_WITH_SERVERS);
         assertThat(server.upstreamProblem())
                 .as("a service's own servers do not count")
                 .isEmpty();
 
-        ask(PLAIN_CLIENT);
+        query(PLAIN_CLIENT);
         assertThat(server.upstreamProblem().orElseThrow()).contains("no longer respond (127.0.0.11)");
 
         try (var _ = FakeResolver.overUdp(at(OF_HOST), query -> List.of(FakeResolver.bare(query, 0x8005)))) {
@@ -131,12 +133,12 @@ final class UpstreamTest {
 
     @Test
     void resolversThatHaveNeverRespondedAreNotProbed() throws IOException {
-        assertThat(ask(PLAIN_CLIENT)).isEmpty();
+        assertThat(query(PLAIN_CLIENT)).isEmpty();
 
         try (var resolver = FakeResolver.saying(at(OF_HOST), "192.0.2.1")) {
             assertThatIOException().isThrownBy(server::upstreamProblem);
             assertThat(server.upstreamProblem()).as("no task has asked since").isEmpty();
-            assertThat(resolver.asked()).isEmpty();
+            assertThat(resolver.requested()).isEmpty();
         }
     }
 }

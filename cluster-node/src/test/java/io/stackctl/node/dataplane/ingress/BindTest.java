@@ -68,12 +68,12 @@ final class BindTest {
                                 tcp(other.getLocalPort()),
                                 "shop_api",
                                 "port " + taken + "/tcp is in use (0.0.0.0)" + byUs()));
-                assertThat(TestClient.askOnce(port, "hello")).isEqualTo("a");
+                assertThat(TestClient.queryOnce(port, "hello")).isEqualTo("a");
             }
             assertThat(proxy.use(frontends))
                     .as("tried again with the next call")
                     .isEmpty();
-            assertThat(TestClient.askOnce(taken, "hello")).isEqualTo("a");
+            assertThat(TestClient.queryOnce(taken, "hello")).isEqualTo("a");
         }
     }
 
@@ -103,7 +103,7 @@ final class BindTest {
     }
 
     @Test
-    void aPortThatTwoServicesWantGoesToTheFirstAndTheOtherHearsWhoseItIs() {
+    void aPortThatTwoServicesWantGoesToTheFirstAndTheOtherLearnsWhoseItIs() {
         assertThat(proxy.use(List.of(
                         frontend(tcp(port), "shop_web"),
                         frontend(tcp(port), "blog_web"),
@@ -122,21 +122,21 @@ final class BindTest {
                             frontend(tcp("127.0.0.1", port), "local", a),
                             frontend(tcp("127.0.0.2", port), "other", b))))
                     .isEmpty();
-            assertThat(ask("127.0.0.1")).isEqualTo("a");
-            assertThat(ask("127.0.0.2")).isEqualTo("b");
-            assertThatThrownBy(() -> ask("127.0.0.3")).isInstanceOf(IOException.class);
-            assertThatThrownBy(() -> ask("::1")).isInstanceOf(IOException.class);
+            assertThat(submit("127.0.0.1")).isEqualTo("a");
+            assertThat(submit("127.0.0.2")).isEqualTo("b");
+            assertThatThrownBy(() -> submit("127.0.0.3")).isInstanceOf(IOException.class);
+            assertThatThrownBy(() -> submit("::1")).isInstanceOf(IOException.class);
         }
     }
 
     @Test
-    void withoutABindAddressEveryAddressAnswers() throws IOException {
+    void withoutABindAddressEveryAddressResponds() throws IOException {
         try (var a = TestService.echo("a")) {
             assertThat(proxy.use(List.of(frontend(tcp(port), "shop_web", a)))).isEmpty();
-            assertThat(ask("127.0.0.1")).isEqualTo("a");
-            assertThat(ask("127.0.0.7")).isEqualTo("a");
+            assertThat(submit("127.0.0.1")).isEqualTo("a");
+            assertThat(submit("127.0.0.7")).isEqualTo("a");
             if (hasIpv6()) {
-                assertThat(ask("::1")).isEqualTo("a");
+                assertThat(submit("::1")).isEqualTo("a");
             }
         }
     }
@@ -145,18 +145,18 @@ final class BindTest {
     void oneTableMayMoveAPortBetweenAllAddressesAndOne() throws IOException {
         try (var a = TestService.echo("a")) {
             assertThat(proxy.use(List.of(frontend(tcp(port), "shop_web", a)))).isEmpty();
-            assertThat(ask("127.0.0.2")).isEqualTo("a");
+            assertThat(submit("127.0.0.2")).isEqualTo("a");
             assertThat(proxy.use(List.of(frontend(tcp("127.0.0.1", port), "shop_web", a))))
                     .isEmpty();
-            assertThat(ask("127.0.0.1")).isEqualTo("a");
-            assertThatThrownBy(() -> ask("127.0.0.2")).isInstanceOf(IOException.class);
+            assertThat(submit("127.0.0.1")).isEqualTo("a");
+            assertThatThrownBy(() -> submit("127.0.0.2")).isInstanceOf(IOException.class);
             assertThat(proxy.use(List.of(frontend(tcp(port), "shop_web", a)))).isEmpty();
-            assertThat(ask("127.0.0.2")).isEqualTo("a");
+            assertThat(submit("127.0.0.2")).isEqualTo("a");
         }
     }
 
     @Test
-    void aProbeTellsAFreePortFromATakenOneAndCountsOurOwnAsFree() throws IOException {
+    void aProbeDistinguishesAFreePortFromATakenOneAndCountsOurOwnAsFree() throws IOException {
         assertThat(Ports.probe(tcp(port))).isEmpty();
         assertThat(Ports.probe(udp(port))).isEmpty();
         try (var tcp = new ServerSocket(port);
@@ -187,9 +187,9 @@ final class BindTest {
         assertThat(proxy.holder(tcp(port))).isEmpty();
     }
 
-    private String ask(String address) throws IOException {
+    private String submit(String address) throws IOException {
         try (var client = new TestClient(address, port)) {
-            return client.ask("hello");
+            return client.query("hello");
         }
     }
 

@@ -51,10 +51,10 @@ final class HeldConnectionsTest {
         serve();
         try (var a = TestService.echo("a");
                 var client = new TestClient(port)) {
-            client.say("all that I have to say");
+            client.send("all that I have to say");
             client.socket().shutdownOutput();
             serve(a.backend());
-            assertThat(client.hear()).isEqualTo("a all that I have to say");
+            assertThat(client.receive()).isEqualTo("a all that I have to say");
             assertThat(client.socket().getInputStream().read()).isEqualTo(-1);
         }
     }
@@ -63,7 +63,7 @@ final class HeldConnectionsTest {
     void aConnectionIsHeldNoLongerThanTheLimit() {
         proxy = new IngressProxy(LOOPS, settings(Duration.ofMillis(300), 10, 50));
         serve();
-        assertThatThrownBy(() -> TestClient.askOnce(port, "nobody comes")).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> TestClient.queryOnce(port, "nobody comes")).isInstanceOf(IOException.class);
     }
 
     @Test
@@ -73,8 +73,8 @@ final class HeldConnectionsTest {
         try (var a = TestService.echo("a");
                 var executor = Executors.newVirtualThreadPerTaskExecutor()) {
             var clients = new ExecutorCompletionService<String>(executor);
-            clients.submit(() -> TestClient.askOnce(port, "x"));
-            clients.submit(() -> TestClient.askOnce(port, "x"));
+            clients.submit(() -> TestClient.queryOnce(port, "x"));
+            clients.submit(() -> TestClient.queryOnce(port, "x"));
             Future<String> tooMany = clients.take();
             assertThatThrownBy(tooMany::get).hasCauseInstanceOf(IOException.class);
             serve(a.backend());
@@ -83,20 +83,20 @@ final class HeldConnectionsTest {
     }
 
     @Test
-    void aPortSaysItselfHowLongItsConnectionsWait() throws IOException {
+    void aPortSpecifiesItselfHowLongItsConnectionsWait() throws IOException {
         proxy = new IngressProxy(LOOPS, settings(Duration.ZERO, 10, 50));
         assertThat(proxy.use(List.of(holding(Duration.ofSeconds(30))))).isEmpty();
         try (var a = TestService.echo("a");
                 var client = new TestClient(port)) {
-            client.say("early");
+            client.send("early");
             // This rejection shows that enough time has passed for a connection that is not held to be refused.
             int impatient = FreePorts.next();
             assertThat(proxy.use(List.of(holding(Duration.ofSeconds(30)), frontend(Optional.empty(), impatient))))
                     .isEmpty();
-            assertThatThrownBy(() -> TestClient.askOnce(impatient, "nobody comes"))
+            assertThatThrownBy(() -> TestClient.queryOnce(impatient, "nobody comes"))
                     .isInstanceOf(IOException.class);
             serve(a.backend());
-            assertThat(client.hear()).isEqualTo("a early");
+            assertThat(client.receive()).isEqualTo("a early");
         }
     }
 
@@ -104,7 +104,7 @@ final class HeldConnectionsTest {
     void aPortThatIsServedLearnsHowLongItsConnectionsWait() {
         serve();
         assertThat(proxy.use(List.of(holding(Duration.ZERO)))).isEmpty();
-        assertThatThrownBy(() -> TestClient.askOnce(port, "nobody comes")).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> TestClient.queryOnce(port, "nobody comes")).isInstanceOf(IOException.class);
     }
 
     private Frontend holding(Duration time) {
@@ -124,17 +124,17 @@ final class HeldConnectionsTest {
             clients.add(new TestClient(ports.get(i % 2)));
         }
         Await.until("all connections are held", () -> proxy.heldConnections() == SETTINGS.held());
-        assertThatThrownBy(() -> TestClient.askOnce(port, "one too many")).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> TestClient.queryOnce(port, "one too many")).isInstanceOf(IOException.class);
         assertThat(proxy.use(List.of())).isEmpty();
         for (var client : clients) {
-            assertThatThrownBy(client::hear).isInstanceOf(IOException.class);
+            assertThatThrownBy(client::receive).isInstanceOf(IOException.class);
             client.close();
         }
         Await.until("no connection is held", () -> proxy.heldConnections() == 0);
     }
 
     @Test
-    void whoHasHungUpMakesRoomForWhoStillWaits() throws Exception {
+    void aClientThatHasHungUpYieldsToAClientThatStillWaits() throws Exception {
         proxy = new IngressProxy(LOOPS, settings(Duration.ofSeconds(30), 1, 10));
         serve();
         try (var a = TestService.echo("a");
@@ -144,7 +144,7 @@ final class HeldConnectionsTest {
             var waiting = new ArrayList<TestClient>();
             Await.until("another connection is held", () -> waiting.addAll(waitingClient()));
             serve(a.backend());
-            assertThat(waiting.getFirst().hear()).isEqualTo("a hello");
+            assertThat(waiting.getFirst().receive()).isEqualTo("a hello");
             waiting.getFirst().close();
         }
     }
@@ -153,10 +153,10 @@ final class HeldConnectionsTest {
     private List<TestClient> waitingClient() {
         try {
             var client = new TestClient(port);
-            client.say("hello");
+            client.send("hello");
             client.socket().setSoTimeout(200);
             try {
-                client.hear();
+                client.receive();
             } catch (SocketTimeoutException silence) {
                 client.socket().setSoTimeout(0);
                 return List.of(client);
@@ -171,9 +171,9 @@ final class HeldConnectionsTest {
     void aHeldConnectionEndsWhenItsPortIsNoLongerPublished() throws IOException {
         serve();
         try (var client = new TestClient(port)) {
-            client.say("hello");
+            client.send("hello");
             proxy.use(List.of());
-            assertThatThrownBy(client::hear).isInstanceOf(IOException.class);
+            assertThatThrownBy(client::receive).isInstanceOf(IOException.class);
         }
     }
 }

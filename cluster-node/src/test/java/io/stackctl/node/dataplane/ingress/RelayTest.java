@@ -65,19 +65,19 @@ final class RelayTest {
     }
 
     @Test
-    void aClientThatEndsItsInputStillGetsTheWholeAnswer() throws IOException {
-        byte[] answer = randomBytes(4 << 20);
+    void aClientThatEndsItsInputStillGetsTheWholeResponse() throws IOException {
+        byte[] response = randomBytes(4 << 20);
         try (var service = new TestService("a", client -> {
                     int received = client.getInputStream().readAllBytes().length;
                     client.getOutputStream().write((received + "\n").getBytes(StandardCharsets.US_ASCII));
-                    client.getOutputStream().write(answer);
+                    client.getOutputStream().write(response);
                 });
                 var client = connect(service)) {
             client.getOutputStream().write(randomBytes(300_000));
             client.shutdownOutput();
             byte[] all = client.getInputStream().readAllBytes();
             assertThat(new String(all, 0, 7, StandardCharsets.US_ASCII)).isEqualTo("300000\n");
-            assertThat(Arrays.copyOfRange(all, 7, all.length)).isEqualTo(answer);
+            assertThat(Arrays.copyOfRange(all, 7, all.length)).isEqualTo(response);
         }
     }
 
@@ -86,42 +86,42 @@ final class RelayTest {
      * it.
      */
     @Test
-    void aClientThatEndsItsInputMayBeSlowToReadTheAnswer() throws Exception {
-        byte[] answer = randomBytes(LARGE);
+    void aClientThatEndsItsInputMayBeSlowToReadTheResponse() throws Exception {
+        byte[] response = randomBytes(LARGE);
         try (var service = new TestService("a", backend -> {
                     backend.getInputStream().readAllBytes();
-                    backend.getOutputStream().write(answer);
+                    backend.getOutputStream().write(response);
                 });
                 var client = connect(service)) {
             client.getOutputStream().write('x');
             client.shutdownOutput();
             Await.until("the proxy's buffer is full", () -> proxy.bufferedBytes() >= IngressLimits.BUFFER_BYTES / 2);
-            assertThat(client.getInputStream().readAllBytes()).isEqualTo(answer);
+            assertThat(client.getInputStream().readAllBytes()).isEqualTo(response);
         }
     }
 
     @Test
-    void aBackendThatEndsItsOutputStillHearsTheClient() throws Exception {
-        var heard = new CompletableFuture<Integer>();
+    void aBackendThatEndsItsOutputStillReceivesFromTheClient() throws Exception {
+        var received = new CompletableFuture<Integer>();
         try (var service = new TestService("a", backend -> {
                     backend.getOutputStream().write('x');
                     backend.shutdownOutput();
-                    heard.complete(backend.getInputStream().readAllBytes().length);
+                    received.complete(backend.getInputStream().readAllBytes().length);
                 });
                 var client = connect(service)) {
             assertThat(client.getInputStream().readAllBytes()).containsExactly('x');
             client.getOutputStream().write(randomBytes(100_000));
             client.shutdownOutput();
-            assertThat(heard.get()).isEqualTo(100_000);
+            assertThat(received.get()).isEqualTo(100_000);
         }
         Await.until("the connection is closed", () -> proxy.openConnections("a") == 0);
     }
 
     @Test
     void aSlowReaderHoldsTheWriterBackAndGetsEveryByte() throws Exception {
-        byte[] answer = randomBytes(LARGE);
+        byte[] response = randomBytes(LARGE);
         var written = new AtomicLong();
-        try (var service = new TestService("a", backend -> write(backend.getOutputStream(), answer, written));
+        try (var service = new TestService("a", backend -> write(backend.getOutputStream(), response, written));
                 var client = connect(service)) {
             InputStream in = client.getInputStream();
             in.readNBytes(1);
@@ -131,7 +131,7 @@ final class RelayTest {
             assertThat(written.get()).isLessThan(LARGE);
 
             byte[] rest = in.readAllBytes();
-            assertThat(rest).isEqualTo(Arrays.copyOfRange(answer, 1, answer.length));
+            assertThat(rest).isEqualTo(Arrays.copyOfRange(response, 1, response.length));
             assertThat(written.get()).isEqualTo(LARGE);
         }
         Await.until("no bytes are buffered", () -> proxy.bufferedBytes() == 0);

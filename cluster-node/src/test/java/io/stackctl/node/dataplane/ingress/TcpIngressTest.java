@@ -66,11 +66,11 @@ final class TcpIngressTest {
                 var b = TestService.echo("b");
                 var c = TestService.echo("c")) {
             serve(a.backend(), b.backend(), c.backend());
-            var answers = new ArrayList<String>();
+            var responses = new ArrayList<String>();
             for (int i = 0; i < 6; i++) {
-                answers.add(TestClient.askOnce(port, "hello"));
+                responses.add(TestClient.queryOnce(port, "hello"));
             }
-            assertThat(answers).containsExactly("a", "b", "c", "a", "b", "c");
+            assertThat(responses).containsExactly("a", "b", "c", "a", "b", "c");
         }
     }
 
@@ -79,15 +79,15 @@ final class TcpIngressTest {
         try (var live = TestService.echo("live")) {
             serve(TestService.absent("gone"), TestService.absent("gone too"), live.backend());
             for (int i = 0; i < 6; i++) {
-                assertThat(TestClient.askOnce(port, "hello " + i)).isEqualTo("live");
+                assertThat(TestClient.queryOnce(port, "hello " + i)).isEqualTo("live");
             }
         }
     }
 
     @Test
-    void aClientWhoseEveryBackendRefusesIsToldSoAtOnce() throws IOException {
+    void aClientWhoseEveryBackendRefusesLearnsItAtOnce() throws IOException {
         serve(TestService.absent("gone"), TestService.absent("gone too"));
-        assertThatThrownBy(() -> TestClient.askOnce(port, "hello")).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> TestClient.queryOnce(port, "hello")).isInstanceOf(IOException.class);
         assertThat(proxy.openConnections("gone")).isZero();
     }
 
@@ -99,17 +99,18 @@ final class TcpIngressTest {
             serve(a.backend());
             var stop = new AtomicBoolean();
             Callable<Integer> load = () -> {
-                int asked = 0;
-                for (; !stop.get() || asked == 0; asked++) {
-                    assertThat(TestClient.askOnce(port, "request " + asked)).isIn("a", "b");
+                int requested = 0;
+                for (; !stop.get() || requested == 0; requested++) {
+                    assertThat(TestClient.queryOnce(port, "request " + requested))
+                            .isIn("a", "b");
                 }
-                return asked;
+                return requested;
             };
             List<Future<Integer>> clients =
                     IntStream.range(0, 4).mapToObj(_ -> executor.submit(load)).toList();
             for (int i = 0; i < 200; i++) {
                 serve(i % 2 == 0 ? b.backend() : a.backend());
-                TestClient.askOnce(port, "between two swaps");
+                TestClient.queryOnce(port, "between two swaps");
             }
             stop.set(true);
             for (Future<Integer> client : clients) {
@@ -124,18 +125,18 @@ final class TcpIngressTest {
                 var b = TestService.echo("b")) {
             serve(a.backend());
             try (var old = new TestClient(port)) {
-                assertThat(old.ask("first")).isEqualTo("a");
+                assertThat(old.query("first")).isEqualTo("a");
                 serve(b.backend());
-                assertThat(TestClient.askOnce(port, "new")).isEqualTo("b");
-                assertThat(old.ask("still here")).isEqualTo("a");
+                assertThat(TestClient.queryOnce(port, "new")).isEqualTo("b");
+                assertThat(old.query("still here")).isEqualTo("a");
                 assertThat(proxy.openConnections("a")).isEqualTo(1);
 
                 assertThat(proxy.use(List.of())).isEmpty();
-                assertThat(old.ask("the port itself is gone")).isEqualTo("a");
+                assertThat(old.query("the port itself is gone")).isEqualTo("a");
                 assertThatThrownBy(() -> new TestClient(port)).isInstanceOf(IOException.class);
 
                 proxy.drop("a");
-                assertThatThrownBy(() -> old.ask("cut")).isInstanceOf(IOException.class);
+                assertThatThrownBy(() -> old.query("cut")).isInstanceOf(IOException.class);
                 Await.until("no connection to backend a is open", () -> proxy.openConnections("a") == 0);
             }
         }
@@ -147,8 +148,8 @@ final class TcpIngressTest {
             serve(a.backend());
             try (var one = new TestClient(port);
                     var two = new TestClient(port)) {
-                one.ask("x");
-                two.ask("y");
+                one.query("x");
+                two.query("y");
                 assertThat(proxy.openConnections("a")).isEqualTo(2);
             }
             Await.until("neither connection is counted", () -> proxy.openConnections("a") == 0);
@@ -161,14 +162,14 @@ final class TcpIngressTest {
         serve();
         try (var a = TestService.echo("a");
                 var client = new TestClient(port)) {
-            client.say("early");
+            client.send("early");
             serve(a.backend());
-            assertThat(client.hear()).isEqualTo("a early");
+            assertThat(client.receive()).isEqualTo("a early");
         }
     }
 
     @Test
-    void aBackendIsToldWhoseConnectionItIsOnceAndBeforeAnythingElse() throws IOException {
+    void aBackendLearnsWhoseConnectionItIsOnceAndBeforeAnythingElse() throws IOException {
         try (var a = new TestService("a", client -> client.getInputStream().transferTo(client.getOutputStream()))) {
             assertThat(proxy.use(List.of(new Frontend(
                             frontend().port(),
@@ -214,12 +215,12 @@ final class TcpIngressTest {
             try (var first = new TestClient(port);
                     var second = new TestClient(port);
                     var third = new TestClient(port)) {
-                assertThat(first.ask("1")).isEqualTo("a");
-                assertThat(second.ask("2")).isEqualTo("a");
-                third.say("3");
+                assertThat(first.query("1")).isEqualTo("a");
+                assertThat(second.query("2")).isEqualTo("a");
+                third.send("3");
                 assertThat(proxy.openConnections("a")).isEqualTo(2);
                 first.socket().close();
-                assertThat(third.hear()).isEqualTo("a 3");
+                assertThat(third.receive()).isEqualTo("a 3");
             }
         }
     }
@@ -234,10 +235,10 @@ final class TcpIngressTest {
                     new PublishedPort(Optional.empty(), blogPort, Protocol.TCP), "blog_web", List.of(a.backend()));
             assertThat(proxy.use(List.of(frontend(a.backend()), blog))).isEmpty();
             try (var greedy = new TestClient(port)) {
-                assertThat(greedy.ask("1")).isEqualTo("a");
+                assertThat(greedy.query("1")).isEqualTo("a");
 
-                assertThatThrownBy(() -> TestClient.askOnce(port, "2")).isInstanceOf(IOException.class);
-                assertThat(TestClient.askOnce(blogPort, "3")).isEqualTo("a");
+                assertThatThrownBy(() -> TestClient.queryOnce(port, "2")).isInstanceOf(IOException.class);
+                assertThat(TestClient.queryOnce(blogPort, "3")).isEqualTo("a");
             }
         }
     }
@@ -267,10 +268,10 @@ final class TcpIngressTest {
             Await.until("a connection is held, then served", () -> {
                 proxy.use(List.of(frontend(), empty));
                 var client = new TestClient(port);
-                client.say("x");
+                client.send("x");
                 proxy.use(List.of(frontend(a.backend()), empty));
                 try {
-                    assertThat(client.hear()).isEqualTo("a x");
+                    assertThat(client.receive()).isEqualTo("a x");
                     held.set(client);
                     return true;
                 } catch (IOException reset) {
@@ -280,9 +281,9 @@ final class TcpIngressTest {
             });
             try (var early = held.get();
                     var later = new TestClient(portWithoutBackends)) {
-                assertThatThrownBy(() -> later.ask("my time is over, and with it that of the other"))
+                assertThatThrownBy(() -> later.query("my time is over, and with it that of the other"))
                         .isInstanceOf(IOException.class);
-                assertThat(early.ask("y")).isEqualTo("a");
+                assertThat(early.query("y")).isEqualTo("a");
             }
         }
     }
@@ -320,7 +321,7 @@ final class TcpIngressTest {
             proxy = new IngressProxy(portable, SETTINGS);
             serve(a.backend());
             try (var client = new TestClient(port)) {
-                assertThat(client.ask("hello")).isEqualTo("a");
+                assertThat(client.query("hello")).isEqualTo("a");
                 client.socket().shutdownOutput();
                 assertThat(client.socket().getInputStream().read()).isEqualTo(-1);
             }

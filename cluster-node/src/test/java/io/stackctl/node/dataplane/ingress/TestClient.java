@@ -29,12 +29,12 @@ final class TestClient implements AutoCloseable {
         return socket;
     }
 
-    void say(String line) throws IOException {
+    void send(String line) throws IOException {
         socket.getOutputStream().write((line + "\n").getBytes(StandardCharsets.US_ASCII));
     }
 
     /** Reads the next line of the response. */
-    String hear() throws IOException {
+    String receive() throws IOException {
         String line = in.readLine();
         if (line == null) {
             throw new IOException("the connection closed without a response");
@@ -43,19 +43,19 @@ final class TestClient implements AutoCloseable {
     }
 
     /** Sends a line, checks the echo, and returns the ID of the backend that responded. */
-    String ask(String line) throws IOException {
-        say(line);
-        String[] answer = hear().split(" ", 2);
-        if (!answer[1].equals(line)) {
-            throw new IOException("sent " + line + ", received " + answer[1]);
+    String query(String line) throws IOException {
+        send(line);
+        String[] response = receive().split(" ", 2);
+        if (!response[1].equals(line)) {
+            throw new IOException("sent " + line + ", received " + response[1]);
         }
-        return answer[0];
+        return response[0];
     }
 
     /** Sends one request on a new connection. */
-    static String askOnce(int port, String line) throws IOException {
+    static String queryOnce(int port, String line) throws IOException {
         try (var client = new TestClient(port)) {
-            return client.ask(line);
+            return client.query(line);
         }
     }
 

@@ -64,12 +64,12 @@ final class UdpIngressTest {
         serve(echo("a"), echo("b"));
         try (var one = client("127.0.0.1");
                 var two = client("127.0.0.1")) {
-            String first = one.ask("x").backend();
-            String second = two.ask("x").backend();
+            String first = one.query("x").backend();
+            String second = two.query("x").backend();
             assertThat(List.of(first, second)).containsExactlyInAnyOrder("a", "b");
             for (int i = 0; i < 5; i++) {
-                assertThat(one.ask("x" + i).backend()).isEqualTo(first);
-                assertThat(two.ask("y" + i).backend()).isEqualTo(second);
+                assertThat(one.query("x" + i).backend()).isEqualTo(first);
+                assertThat(two.query("y" + i).backend()).isEqualTo(second);
             }
         }
     }
@@ -80,27 +80,27 @@ final class UdpIngressTest {
         Backend b = echo("b");
         serve(a);
         try (var client = client("127.0.0.1")) {
-            assertThat(client.ask("x").backend()).isEqualTo("a");
+            assertThat(client.query("x").backend()).isEqualTo("a");
             serve(b);
-            assertThat(client.ask("y").backend()).isEqualTo("b");
+            assertThat(client.query("y").backend()).isEqualTo("b");
             serve(a, b);
-            assertThat(client.ask("z").backend())
+            assertThat(client.query("z").backend())
                     .as("the client keeps its backend")
                     .isEqualTo("b");
             proxy.drop("b");
             serve(a);
-            assertThat(client.ask("z").backend()).isEqualTo("a");
+            assertThat(client.query("z").backend()).isEqualTo("a");
         }
     }
 
     @Test
-    void theReplyComesFromTheAddressThatWasAsked() throws IOException {
+    void theReplyComesFromTheAddressThatWasQueried() throws IOException {
         serve(echo("a"));
         for (String address : List.of("127.0.0.1", "127.0.0.5", "127.0.0.6", "127.0.0.5")) {
             // The socket is connected, so the kernel drops datagrams from other addresses.
             try (var client = client(address)) {
-                assertThat(client.ask("x").backend()).isEqualTo("a");
-                assertThat(client.ask("y").backend()).isEqualTo("a");
+                assertThat(client.query("x").backend()).isEqualTo("a");
+                assertThat(client.query("y").backend()).isEqualTo("a");
             }
         }
     }
@@ -109,7 +109,7 @@ final class UdpIngressTest {
     void ipv6ClientsAreServedToo() throws IOException {
         serve(echo("a"));
         try (var client = client("::1")) {
-            assertThat(client.ask("x").backend()).isEqualTo("a");
+            assertThat(client.query("x").backend()).isEqualTo("a");
         } catch (SocketException failure) {
             Assumptions.abort("no IPv6 here: " + failure.getMessage());
         }
@@ -118,10 +118,10 @@ final class UdpIngressTest {
     @Test
     void aBindAddressIsTheOnlyOneThatIsServed() throws IOException {
         serve(Optional.of("127.0.0.2"), echo("a"));
-        try (var asked = client("127.0.0.2");
+        try (var requested = client("127.0.0.2");
                 var other = client("127.0.0.1")) {
-            assertThat(asked.ask("x").backend()).isEqualTo("a");
-            assertThat(other.tryAsk("x", Duration.ofMillis(200))).isEmpty();
+            assertThat(requested.query("x").backend()).isEqualTo("a");
+            assertThat(other.tryQuery("x", Duration.ofMillis(200))).isEmpty();
         }
     }
 
@@ -134,8 +134,8 @@ final class UdpIngressTest {
         try (var client = client("127.0.0.1")) {
             Await.until(
                     "the client reaches the other backend",
-                    () -> client.tryAsk("x", Duration.ofMillis(100))
-                            .map(Answer::backend)
+                    () -> client.tryQuery("x", Duration.ofMillis(100))
+                            .map(Response::backend)
                             .equals(Optional.of("b")));
         }
     }
@@ -145,7 +145,7 @@ final class UdpIngressTest {
         serve(echo("a"));
         try (var client = client("127.0.0.1")) {
             String text = "x".repeat(60_000);
-            assertThat(client.ask(text).text()).isEqualTo(text);
+            assertThat(client.query(text).text()).isEqualTo(text);
         }
     }
 
@@ -157,14 +157,14 @@ final class UdpIngressTest {
         try (var one = client("127.0.0.1");
                 var two = client("127.0.0.1");
                 var three = client("127.0.0.1")) {
-            int portOfOne = one.ask("x").seenFrom();
-            int portOfTwo = two.ask("x").seenFrom();
-            assertThat(one.ask("y").seenFrom()).isEqualTo(portOfOne);
-            three.ask("x");
-            assertThat(one.ask("z").seenFrom())
+            int portOfOne = one.query("x").seenFrom();
+            int portOfTwo = two.query("x").seenFrom();
+            assertThat(one.query("y").seenFrom()).isEqualTo(portOfOne);
+            three.query("x");
+            assertThat(one.query("z").seenFrom())
                     .as("the recently active flow is kept")
                     .isEqualTo(portOfOne);
-            assertThat(two.ask("z").seenFrom())
+            assertThat(two.query("z").seenFrom())
                     .as("the oldest flow was evicted")
                     .isNotEqualTo(portOfTwo);
         }
@@ -179,14 +179,14 @@ final class UdpIngressTest {
             var first = new AtomicInteger();
             // A response that arrives after the flow has expired is lost.
             Await.until("a response", () -> {
-                client.tryAsk("x", Duration.ofMillis(500)).ifPresent(answer -> first.set(answer.seenFrom()));
+                client.tryQuery("x", Duration.ofMillis(500)).ifPresent(response -> first.set(response.seenFrom()));
                 return first.get() != 0;
             });
             Await.until(
                     "the client comes through another socket",
                     Duration.ofMillis(120),
-                    () -> client.tryAsk("y", Duration.ofMillis(500))
-                            .filter(answer -> answer.seenFrom() != first.get())
+                    () -> client.tryQuery("y", Duration.ofMillis(500))
+                            .filter(response -> response.seenFrom() != first.get())
                             .isPresent());
         }
     }
@@ -197,7 +197,7 @@ final class UdpIngressTest {
             proxy = proxy(portable, Duration.ofSeconds(60), 100);
             serve(echo("a"));
             try (var client = client("127.0.0.1")) {
-                assertThat(client.ask("x").backend()).isEqualTo("a");
+                assertThat(client.query("x").backend()).isEqualTo("a");
             }
             proxy.close();
         }
@@ -214,7 +214,7 @@ final class UdpIngressTest {
     }
 
     /** The responding backend, the source port that it saw, and the echoed text. */
-    private record Answer(String backend, int seenFrom, String text) {}
+    private record Response(String backend, int seenFrom, String text) {}
 
     /** Sends each datagram back with its own name and the sender's port before it. */
     private static final class Echo implements AutoCloseable {
@@ -227,8 +227,9 @@ final class UdpIngressTest {
                         var packet = new DatagramPacket(new byte[65_535], 65_535);
                         socket.receive(packet);
                         String text = new String(packet.getData(), 0, packet.getLength(), StandardCharsets.US_ASCII);
-                        byte[] answer = (id + " " + packet.getPort() + " " + text).getBytes(StandardCharsets.US_ASCII);
-                        socket.send(new DatagramPacket(answer, answer.length, packet.getSocketAddress()));
+                        byte[] response =
+                                (id + " " + packet.getPort() + " " + text).getBytes(StandardCharsets.US_ASCII);
+                        socket.send(new DatagramPacket(response, response.length, packet.getSocketAddress()));
                     }
                 } catch (IOException _) {
                     // The test is over.
@@ -253,12 +254,12 @@ final class UdpIngressTest {
             socket.connect(server);
         }
 
-        Answer ask(String text) throws IOException {
-            return tryAsk(text, Duration.ofSeconds(20))
+        Response query(String text) throws IOException {
+            return tryQuery(text, Duration.ofSeconds(20))
                     .orElseThrow(() -> new AssertionError("no response to " + text.substring(0, 1)));
         }
 
-        Optional<Answer> tryAsk(String text, Duration limit) throws IOException {
+        Optional<Response> tryQuery(String text, Duration limit) throws IOException {
             byte[] bytes = text.getBytes(StandardCharsets.US_ASCII);
             var packet = new DatagramPacket(new byte[65_535], 65_535);
             try {
@@ -270,7 +271,7 @@ final class UdpIngressTest {
             }
             String[] parts =
                     new String(packet.getData(), 0, packet.getLength(), StandardCharsets.US_ASCII).split(" ", 3);
-            return Optional.of(new Answer(parts[0], Integer.parseInt(parts[1]), parts[2]));
+            return Optional.of(new Response(parts[0], Integer.parseInt(parts[1]), parts[2]));
         }
 
         @Override

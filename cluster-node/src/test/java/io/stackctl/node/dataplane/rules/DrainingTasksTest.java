@@ -32,7 +32,7 @@ class DrainingTasksTest {
     }
 
     @Test
-    void aTaskHereIsUnledWhenItLeavesItsServiceAndAgainWhenNothingIsPassedOnToIt() {
+    void aTaskHereIsUnroutedWhenItLeavesItsServiceAndAgainWhenNothingIsPassedOnToIt() {
         var serving = rules(List.of(HERE, ELSEWHERE), List.of(HERE));
         var leaving = rules(List.of(), List.of(HERE));
         var none = rules(List.of(), List.of());

@@ -13,7 +13,7 @@ class ForwardingDetectorTest {
     private static Forwarding found(Optional<Forwarding> before, Forwarding... rules) {
         var next = new ArrayDeque<>(List.of(rules));
         return new ForwardingDetector(() -> next.size() > 1 ? next.remove() : next.element(), Duration.ZERO)
-                .look(before);
+                .detect(before);
     }
 
     @Test
@@ -24,13 +24,13 @@ class ForwardingDetectorTest {
     }
 
     @Test
-    void whatStaysAwayIsGone() {
+    void whatStaysUnreachableIsGone() {
         assertThat(found(Optional.of(Forwarding.ALL), Forwarding.NONE)).isEqualTo(Forwarding.NONE);
     }
 
     /** The check runs repeatedly, and must not pause every time. */
     @Test
-    void anEngineThatNeverLetAnythingPassIsAskedOnce() {
+    void anEngineThatNeverLetAnythingPassIsQueriedOnce() {
         assertThat(found(Optional.of(Forwarding.NONE), Forwarding.NONE, Forwarding.ALL))
                 .isEqualTo(Forwarding.NONE);
     }

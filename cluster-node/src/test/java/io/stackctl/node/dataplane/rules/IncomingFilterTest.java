@@ -107,8 +107,8 @@ class IncomingFilterTest {
 
     /** nft 1.0.0 omits these sets, which would hide the target of such a rule. */
     @Test
-    void whereTheSetsOfRulesAreLeftOutAllIsRead(@TempDir Path folder) throws IOException {
-        var nft = Files.writeString(folder.resolve("nft"), """
+    void whereTheSetsOfRulesAreLeftOutAllIsRead(@TempDir Path directory) throws IOException {
+        var nft = Files.writeString(directory.resolve("nft"), """
                 case $1 in
                   --terse) echo 'iifname vmap {  }' ;;
                   *) echo 'iifname vmap { "eth0" : jump closed }' ;;

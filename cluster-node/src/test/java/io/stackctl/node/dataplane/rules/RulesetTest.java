@@ -43,7 +43,7 @@ class RulesetTest {
      * refers to.
      */
     @Test
-    void aChainIsThereBeforeAnythingLeadsToItAndGoesAfterThat() {
+    void aChainIsThereBeforeAnythingRoutesToItAndGoesAfterThat() {
         var one = of(Map.of("10.0.0.8", List.of("10.0.0.1")));
         assertThat(one.since(EMPTY, RulesetTest::first)).isEqualTo("""
                 add chain ip t to-10.0.0.8

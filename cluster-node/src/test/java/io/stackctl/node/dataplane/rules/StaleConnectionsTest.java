@@ -22,23 +22,23 @@ class StaleConnectionsTest {
     private static final Target OTHER_NODE =
             new Target(Ipv4Address.parse("198.19.0.2").orElseThrow(), 1040);
 
-    private static ConnectionSelector datagramsOf(String answering) {
-        return ConnectionSelector.datagramsAnsweredBy(InetAddress.ofLiteral(answering));
+    private static ConnectionSelector datagramsOf(String responding) {
+        return ConnectionSelector.datagramsServedBy(InetAddress.ofLiteral(responding));
     }
 
-    private static NodeRules rules(String protocol, List<Target> asked, List<Target> passed) {
+    private static NodeRules rules(String protocol, List<Target> requested, List<Target> passed) {
         return new NodeRules(
                 Optional.empty(),
                 Immutable.sorted(List.<GuestNetwork>of()),
                 List.of(),
                 0,
-                List.of(new PortRules(protocol, Optional.empty(), 8053, true, asked, 1040, passed)),
+                List.of(new PortRules(protocol, Optional.empty(), 8053, true, requested, 1040, passed)),
                 Immutable.sorted(List.<Ipv4Address>of()));
     }
 
     /** The kernel tracks them by their destination port on this node: the published port or the transit port. */
     @Test
-    void datagramsLeaveATaskThatLeftWhicheverNodeWasAsked() {
+    void datagramsLeaveATaskThatLeftWhicheverNodeWasQueried() {
         var before = rules("udp", List.of(HERE, OTHER_NODE), List.of(HERE));
         var after = rules("udp", List.of(NEXT, OTHER_NODE), List.of(NEXT));
         assertThat(StaleConnections.between(before, after))
@@ -58,7 +58,7 @@ class StaleConnectionsTest {
 
     /** Resolvers retry a query from the same port, and the kernel would keep routing that flow past the table. */
     @Test
-    void questionsForNamesThatCameBeforeTheTableAreForgotten() {
+    void queriesForNamesThatCameBeforeTheTableAreForgotten() {
         var gateway = Ipv4Address.parse("10.0.0.1").orElseThrow();
         var rules = new NodeRules(
                 Optional.empty(),
@@ -67,7 +67,7 @@ class StaleConnectionsTest {
                 26_353,
                 List.of(),
                 Immutable.sorted(List.<Ipv4Address>of()));
-        assertThat(StaleConnections.askedBefore(rules))
+        assertThat(StaleConnections.unredirectedDnsFlows(rules))
                 .containsExactly(datagramsOf("10.0.0.1")
                         .sentTo(InetAddress.ofLiteral("10.0.0.1"))
                         .sentToPort(53));

@@ -7,13 +7,13 @@ import org.junit.jupiter.api.Test;
 
 class TableCheckTest {
     @Test
-    void rulesThatTakeLongerToReadAreLookedAtMoreSeldom() {
+    void rulesThatTakeLongerToReadAreCheckedMoreSeldom() {
         assertThat(TableCheck.pauseAfter(Duration.ofMillis(10))).isEqualTo(Duration.ofSeconds(1));
         assertThat(TableCheck.pauseAfter(Duration.ofMillis(200))).isEqualTo(Duration.ofSeconds(20));
     }
 
     @Test
-    void oneLookThatWasHeldUpDoesNotPutOffTheNextForMinutes() {
+    void oneCheckThatWasHeldUpDoesNotPutOffTheNextForMinutes() {
         assertThat(TableCheck.pauseAfter(Duration.ofSeconds(3))).isEqualTo(Duration.ofSeconds(25));
     }
 }

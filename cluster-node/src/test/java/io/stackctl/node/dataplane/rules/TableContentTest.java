@@ -44,7 +44,7 @@ class TableContentTest {
 
     /** The same rules give the same table, regardless of earlier updates. */
     @Test
-    void aTableThatWasCarriedOnIsTheOneThatIsMadeAnew() {
+    void aTableThatWasCarriedOnIsTheOneThatIsRecreated() {
         var http = new PortRules(
                 "tcp",
                 Optional.empty(),
@@ -64,9 +64,9 @@ class TableContentTest {
         var carried = content(steps.getFirst());
         for (var step : steps) {
             carried = carried.next("vx", step);
-            var anew = content(step).ruleset();
-            assertThat(carried.ruleset().since(anew, _ -> 0)).isEmpty();
-            assertThat(anew.since(carried.ruleset(), _ -> 0)).isEmpty();
+            var again = content(step).ruleset();
+            assertThat(carried.ruleset().since(again, _ -> 0)).isEmpty();
+            assertThat(again.since(carried.ruleset(), _ -> 0)).isEmpty();
         }
     }
 

@@ -38,19 +38,19 @@ class CommandBatchesTest {
     private static final String START = "start -force -batch -";
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     private CommandBatches program(Duration limit, Duration idle) {
         return new CommandBatches(
-                List.of("/bin/sh", "-c", "cd '" + folder + "'\n" + PROGRAM, "ip"), limit, idle, interfaces());
+                List.of("/bin/sh", "-c", "cd '" + directory + "'\n" + PROGRAM, "ip"), limit, idle, interfaces());
     }
 
     private InterfaceNumbers interfaces() {
-        return new InterfaceNumbers(folder);
+        return new InterfaceNumbers(directory);
     }
 
     private List<String> log() throws IOException {
-        return Files.readAllLines(folder.resolve("log"));
+        return Files.readAllLines(directory.resolve("log"));
     }
 
     @Test
@@ -78,7 +78,7 @@ class CommandBatchesTest {
     }
 
     @Test
-    void moreThanAPipeHoldsIsDoneAndTold() throws IOException {
+    void moreThanAPipeHoldsIsDoneAndReported() throws IOException {
         var commands = new ArrayList<String>();
         IntStream.range(0, 5_000).forEach(number -> commands.addAll(List.of("add " + number, "remove " + number)));
 
@@ -93,7 +93,7 @@ class CommandBatchesTest {
     }
 
     @Test
-    void oneThatHasEndedIsStartedAnew() throws IOException {
+    void oneThatHasEndedIsStartedAgain() throws IOException {
         var program = program(LONG, LONG);
         assertThat(program.run(List.of("add 1"))).isEmpty();
 
@@ -129,12 +129,12 @@ class CommandBatchesTest {
     }
 
     @Test
-    void oneThatNobodyNeedsEnds() throws Exception {
+    void oneThatNothingNeedsEnds() throws Exception {
         var program = program(LONG, Duration.ofMillis(1));
 
         assertThat(program.run(List.of("add 1"))).isEmpty();
 
-        long pid = Long.parseLong(Files.readString(folder.resolve("pid")).strip());
+        long pid = Long.parseLong(Files.readString(directory.resolve("pid")).strip());
         Await.until(
                 "the process has ended",
                 () -> ProcessHandle.of(pid).filter(ProcessHandle::isAlive).isEmpty());
@@ -144,15 +144,15 @@ class CommandBatchesTest {
 
     @Test
     void aProgramThatIsNotThereFails() {
-        var program = new CommandBatches(List.of(folder.resolve("nothing").toString()), LONG, LONG, interfaces());
+        var program = new CommandBatches(List.of(directory.resolve("nothing").toString()), LONG, LONG, interfaces());
 
         assertThatThrownBy(() -> program.run(List.of("add 1"))).isInstanceOf(IOException.class);
     }
 
     @Test
-    void anInterfaceThatWasMadeAnewIsLookedForByANewProcess() throws IOException {
+    void anInterfaceThatWasRecreatedIsSearchedForByANewProcess() throws IOException {
         var program = program(LONG, LONG);
-        var number = Files.createDirectory(folder.resolve("br-1")).resolve("ifindex");
+        var number = Files.createDirectory(directory.resolve("br-1")).resolve("ifindex");
 
         for (var made : List.of("5", "5", "6")) {
             Files.writeString(number, made);
@@ -176,7 +176,7 @@ class CommandBatchesTest {
     void anInterfaceThatNoCommandHasNamedGetsANewProcess() throws IOException {
         var program = program(LONG, LONG);
         assertThat(program.run(List.of("add 1"))).isEmpty();
-        Files.writeString(Files.createDirectory(folder.resolve("vx-1")).resolve("ifindex"), "6");
+        Files.writeString(Files.createDirectory(directory.resolve("vx-1")).resolve("ifindex"), "6");
 
         assertThat(program.run(List.of("add 2 dev vx-1"))).isEmpty();
         assertThat(program.run(List.of("add 3 dev vx-1"))).isEmpty();

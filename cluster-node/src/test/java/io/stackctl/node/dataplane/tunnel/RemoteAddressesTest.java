@@ -27,7 +27,7 @@ class RemoteAddressesTest {
     }
 
     @Test
-    void onlyAddressesOfOtherNodesAreToldToTheKernel() {
+    void onlyAddressesOfOtherNodesArePassedToTheKernel() {
         var all = endpoints(4);
         var first = RemoteAddresses.NONE.next(all, HERE);
         assertThat(first.foreign().keys()).containsExactly(new Ipv4Address(1), new Ipv4Address(3));
@@ -44,7 +44,7 @@ class RemoteAddressesTest {
     }
 
     @Test
-    void whatTasksHereHaveIsNotForeignWhileNobodySaysWhichNodeThisIs() {
+    void whatTasksHereHaveIsNotForeignWhileNothingReportsWhichNodeThisIs() {
         var unknown = RemoteAddresses.NONE.next(endpoints(4), Optional.empty());
         assertThat(unknown.besides(List.of(new Ipv4Address(2))).keys())
                 .containsExactly(new Ipv4Address(1), new Ipv4Address(3), new Ipv4Address(4));

@@ -39,18 +39,18 @@ class RulesetChangesTest {
             """;
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     private HostProgram program(String text) {
-        return HostProgram.of(List.of("/bin/sh", "-c", "cd '" + folder + "'\n" + text, "nft"));
+        return HostProgram.of(List.of("/bin/sh", "-c", "cd '" + directory + "'\n" + text, "nft"));
     }
 
     private List<String> log() throws IOException {
-        return Files.readAllLines(folder.resolve("log"));
+        return Files.readAllLines(directory.resolve("log"));
     }
 
     @Test
-    void oneProcessMakesManyChangesEachInOneStep() throws IOException {
+    void oneProcessCreatesManyChangesEachInOneStep() throws IOException {
         var nft = program(PROGRAM);
 
         nft.change("add 1\nadd 2\n");
@@ -60,7 +60,7 @@ class RulesetChangesTest {
     }
 
     @Test
-    void whatIsWrongWithAChangeIsTold() throws IOException {
+    void whatIsWrongWithAChangeIsReported() throws IOException {
         var nft = program(PROGRAM);
 
         assertThatThrownBy(() -> nft.change("remove 1\n"))
@@ -75,7 +75,7 @@ class RulesetChangesTest {
     @Test
     void aProgramThatTakesNoSingleChangesIsStartedForEach() throws IOException {
         for (var text : List.of(MUTE, ECHOING)) {
-            Files.deleteIfExists(folder.resolve("log"));
+            Files.deleteIfExists(directory.resolve("log"));
             var nft = program(text);
 
             nft.change("add 1\n");

@@ -39,7 +39,7 @@ class ContainerRequestTest {
             new Networking.Own(List.of(endpoint("net-front", "10.0.1.5"), endpoint("net-back", "10.0.2.9")));
 
     @Test
-    void everythingASpecCanSayIsSaidToTheEngine() {
+    void everythingASpecCanExpressIsPassedToTheEngine() {
         var task = AssignmentBuilder.task("t1")
                 .command(new Command(
                         List.of("/entry"),
@@ -160,8 +160,10 @@ class ContainerRequestTest {
                    {"IPAMConfig": {"IPv4Address": "10.0.1.5"}, "MacAddress": "02:42:0a:00:01:05"}}}}
                 """));
         assertThat(ContainerRequest.needs(order)).isEqualTo(ApiVersion.VOLUME_SUBPATH);
-        assertThat(ContainerRequest.unheard(order, ApiVersion.OLDEST, false)).hasSize(1);
-        assertThat(ContainerRequest.unheard(order, ApiVersion.OURS, false)).isEmpty();
+        assertThat(ContainerRequest.ignoredSettings(order, ApiVersion.OLDEST, false))
+                .hasSize(1);
+        assertThat(ContainerRequest.ignoredSettings(order, ApiVersion.OURS, false))
+                .isEmpty();
     }
 
     @Test
@@ -187,7 +189,7 @@ class ContainerRequestTest {
     }
 
     @Test
-    void anEngineThatCanIsToldAllNetworksWithTheirAddressesAtOnce() {
+    void anEngineThatCanIsGivenAllNetworksWithTheirAddressesAtOnce() {
         var order = order(new FileBind(Path.of("/run/secrets/t1/0"), "/run/secrets/password"));
 
         var body = ContainerRequest.of(order, new EngineTraits(ApiVersion.ALL_NETWORKS, false));
@@ -215,7 +217,7 @@ class ContainerRequestTest {
         assertThat(host.path("Mounts"))
                 .extracting(mount -> mount.path("Source").asString(""))
                 .containsExactly("/home", "/run/secrets/t1/1");
-        assertThat(ContainerRequest.unheard(order, ApiVersion.OURS, true))
+        assertThat(ContainerRequest.ignoredSettings(order, ApiVersion.OURS, true))
                 .containsExactly(
                         "the container may be unable to read /a:b: the engine cannot set an SELinux label on a file whose path contains a colon");
     }

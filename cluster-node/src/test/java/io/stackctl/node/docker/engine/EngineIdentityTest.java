@@ -42,11 +42,11 @@ class EngineIdentityTest {
         try (var engine = client(server)) {
             up.set(true);
             engine.rememberVersion();
-            assertThat(engine.speaks("1.52")).isFalse();
+            assertThat(engine.supports("1.52")).isFalse();
             up.set(false);
             assertThat(engine.version().path("Version").asString()).isEqualTo("9.9");
             assertThat(engine.apiVersion()).isEqualTo("1.51");
-            assertThat(engine.speaks("1.51")).isTrue();
+            assertThat(engine.supports("1.51")).isTrue();
         } finally {
             server.stop(0);
         }
@@ -59,8 +59,8 @@ class EngineIdentityTest {
             assertThat(engine.apiVersion()).isEqualTo("1.44");
             up.set(true);
             assertThat(engine.apiVersion()).isEqualTo("1.41");
-            assertThat(engine.speaks("1.44")).isTrue();
-            assertThat(engine.speaks("1.45")).isFalse();
+            assertThat(engine.supports("1.44")).isTrue();
+            assertThat(engine.supports("1.45")).isFalse();
         } finally {
             server.stop(0);
         }

@@ -24,18 +24,18 @@ class EngineVersionsTest {
         "1.44, 1.52, /v1.44/networks",
         "1.50, 1.60, /v1.50/networks",
     })
-    void anEngineIsSpokenToInAVersionThatItKnows(String oldest, String newest, String path) throws Exception {
-        List<String> asked = new CopyOnWriteArrayList<>();
+    void anEngineIsAddressedInAVersionThatItKnows(String oldest, String newest, String path) throws Exception {
+        List<String> requested = new CopyOnWriteArrayList<>();
         var engine = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         engine.createContext("/", exchange -> {
             var target = exchange.getRequestURI().getPath();
-            asked.add(target);
-            var answer = target.equals("/version")
+            requested.add(target);
+            var response = target.equals("/version")
                     ? "{\"ApiVersion\": \"%s\", \"MinAPIVersion\": \"%s\"}".formatted(newest, oldest)
                     : "[]";
             exchange.sendResponseHeaders(200, 0);
             try (var body = exchange.getResponseBody()) {
-                body.write(answer.getBytes(StandardCharsets.UTF_8));
+                body.write(response.getBytes(StandardCharsets.UTF_8));
             }
         });
         engine.start();
@@ -45,6 +45,6 @@ class EngineVersionsTest {
         } finally {
             engine.stop(0);
         }
-        assertThat(asked).containsExactly("/version", path);
+        assertThat(requested).containsExactly("/version", path);
     }
 }

@@ -21,8 +21,9 @@ class RegistryAccessTest {
                 "no basic auth credentials",
                 "unexpected status from HEAD request to https://registry.example/v2/app/manifests/1: 403 Forbidden"
             })
-    void whoIsNotLetInNeedsALogin(String text) {
-        assertThat(RegistryAccess.told(new RuntimeFailure(Kind.BROKEN, text)).kind())
+    void aClientThatIsNotLetInNeedsALogin(String text) {
+        assertThat(RegistryAccess.classify(new RuntimeFailure(Kind.BROKEN, text))
+                        .kind())
                 .isEqualTo(Kind.LOGIN);
     }
 
@@ -35,15 +36,16 @@ class RegistryAccessTest {
                 "received unexpected HTTP status: 503 Service Unavailable"
             })
     void otherFailuresStayWhatTheyAre(String text) {
-        assertThat(RegistryAccess.told(new RuntimeFailure(Kind.BROKEN, text)).kind())
+        assertThat(RegistryAccess.classify(new RuntimeFailure(Kind.BROKEN, text))
+                        .kind())
                 .isEqualTo(Kind.BROKEN);
     }
 
     @Test
-    void itsWordsAreOneShortLineWithoutWhatItWasSent() {
+    void itsMessageIsOneShortLineWithoutWhatItWasSent() {
         var page = "error parsing HTTP 400 response body: <html>\r\n\tAuthorization: Basic amFuZTpzZWNyZXQ=\u001b[31m"
                 + " https://jane:secret@registry.example/v2/ " + "x".repeat(5_000);
-        assertThat(RegistryAccess.words(new RuntimeFailure(Kind.BROKEN, page)))
+        assertThat(RegistryAccess.safeMessage(new RuntimeFailure(Kind.BROKEN, page)))
                 .startsWith(
                         "error parsing HTTP 400 response body: <html> Authorization: Basic *** [31m https://***@registry")
                 .doesNotContain("amFuZTpzZWNyZXQ", "secret")

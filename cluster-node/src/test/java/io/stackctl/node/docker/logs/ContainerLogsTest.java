@@ -48,7 +48,7 @@ class ContainerLogsTest {
     @BeforeEach
     void start() throws IOException {
         engine = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        engine.createContext("/", this::answer);
+        engine.createContext("/", this::respond);
         engine.start();
         runtime = new DockerRuntime(
                 URI.create("tcp://127.0.0.1:" + engine.getAddress().getPort()),
@@ -61,9 +61,9 @@ class ContainerLogsTest {
         engine.stop(0);
     }
 
-    private void answer(HttpExchange exchange) throws IOException {
+    private void respond(HttpExchange exchange) throws IOException {
         var target = exchange.getRequestURI().toString();
-        var answer = target.endsWith("/version")
+        var response = target.endsWith("/version")
                 ? "{\"ApiVersion\": \"1.41\"}".getBytes(StandardCharsets.UTF_8)
                 : target.contains("/logs?")
                         ? output(target)
@@ -71,7 +71,7 @@ class ContainerLogsTest {
                                 .getBytes(StandardCharsets.UTF_8);
         exchange.sendResponseHeaders(200, 0);
         try (var body = exchange.getResponseBody()) {
-            body.write(answer);
+            body.write(response);
         }
     }
 
@@ -120,7 +120,7 @@ class ContainerLogsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aLongLineIsOneLineHoweverManyAreAskedFor(boolean ofTerminal) throws RuntimeFailure {
+    void aLongLineIsOneLineHoweverManyAreRequested(boolean ofTerminal) throws RuntimeFailure {
         terminal = ofTerminal;
         var longLine = "x".repeat(40_000);
         var exact = "y".repeat(EngineLogChunk.FULL);
@@ -171,7 +171,7 @@ class ContainerLogsTest {
     }
 
     @Test
-    void aLineWithoutEndIsCutAndSaysSo() throws RuntimeFailure {
+    void aLineWithoutEndIsCutAndReportsIt() throws RuntimeFailure {
         write(1, "x".repeat(5 << 20));
 
         var lines = read(-1);

@@ -27,7 +27,7 @@ class DockerNamesTest {
         "redis:7@sha256:ab, redis, sha256:ab",
         "redis@sha256:ab, redis, sha256:ab",
     })
-    void anImageIsFetchedByRepositoryAndWhatSaysMostOfItsVersion(String reference, String repository, String version) {
+    void anImageIsFetchedByRepositoryAndItsMostSpecificVersion(String reference, String repository, String version) {
         assertThat(ImageName.parse(reference)).isEqualTo(new ImageName(repository, version));
     }
 

@@ -32,7 +32,7 @@ class SecretFilesTest {
     private static final ContentKey KEY = new ContentKey(Kind.SECRET, "s1");
 
     @TempDir
-    Path folder;
+    Path directory;
 
     @Test
     void anotherFileSystemThanOneInMemoryIsRefused() {
@@ -49,27 +49,27 @@ class SecretFilesTest {
             public void unmount(Path path) {}
         };
 
-        assertThatThrownBy(() -> SecretFiles.at(folder, disk))
+        assertThatThrownBy(() -> SecretFiles.at(directory, disk))
                 .isInstanceOf(IOException.class)
-                .hasMessage(folder + " is not a dedicated tmpfs, so secrets stored there could be written to disk");
+                .hasMessage(directory + " is not a dedicated tmpfs, so secrets stored there could be written to disk");
     }
 
     @Test
-    void onlyTheDaemonsUserEntersTheFolderOfATask() throws IOException, RuntimeFailure {
-        var files = SecretFiles.at(folder, new FakeMemoryMount());
+    void onlyTheDaemonsUserEntersTheDirectoryOfATask() throws IOException, RuntimeFailure {
+        var files = SecretFiles.at(directory, new FakeMemoryMount());
 
         files.place("t1", List.of(file("password", "0400")), Optional.of("nameserver 10.0.0.1\n"), _ -> content());
 
-        assertThat(Files.getAttribute(folder, "unix:mode")).isEqualTo(0040700);
-        assertThat(Files.getAttribute(folder.resolve("t1"), "unix:mode")).isEqualTo(0040700);
-        assertThat(Files.getAttribute(folder.resolve("t1/0"), "unix:mode")).isEqualTo(0100400);
-        assertThat(Files.getAttribute(folder.resolve("t1/resolv.conf"), "unix:mode"))
+        assertThat(Files.getAttribute(directory, "unix:mode")).isEqualTo(0040700);
+        assertThat(Files.getAttribute(directory.resolve("t1"), "unix:mode")).isEqualTo(0040700);
+        assertThat(Files.getAttribute(directory.resolve("t1/0"), "unix:mode")).isEqualTo(0100400);
+        assertThat(Files.getAttribute(directory.resolve("t1/resolv.conf"), "unix:mode"))
                 .isEqualTo(0100444);
     }
 
     @Test
     void aFileWithoutContentWaitsAndOneThatIsThereDoesNot() throws IOException, RuntimeFailure {
-        var files = SecretFiles.at(folder, new FakeMemoryMount());
+        var files = SecretFiles.at(directory, new FakeMemoryMount());
         var wanted = List.of(file("password", "0400"));
 
         assertThat(files.place("t1", wanted, Optional.empty(), _ -> Optional.empty()))
@@ -81,7 +81,7 @@ class SecretFilesTest {
 
     @Test
     void aUserThatIsNoNumberIsRefused() throws IOException {
-        var files = SecretFiles.at(folder, new FakeMemoryMount());
+        var files = SecretFiles.at(directory, new FakeMemoryMount());
         var reference = new FileReference("password", Optional.empty(), "password", "www-data", "0", 0400);
 
         assertThatThrownBy(() ->
@@ -92,13 +92,13 @@ class SecretFilesTest {
 
     @Test
     void removalLeavesNothingAndMayBeRepeated() throws IOException, RuntimeFailure {
-        var files = SecretFiles.at(folder, new FakeMemoryMount());
+        var files = SecretFiles.at(directory, new FakeMemoryMount());
         files.place("t1", List.of(file("password", "0400")), Optional.empty(), _ -> content());
 
         files.remove("t1");
         files.remove("t1");
 
-        assertThat(folder).isEmptyDirectory();
+        assertThat(directory).isEmptyDirectory();
     }
 
     @ParameterizedTest
@@ -108,7 +108,7 @@ class SecretFilesTest {
         "CONFIG, app.conf, /app.conf",
         "CONFIG, /etc/app.conf, /etc/app.conf",
     })
-    void aTargetLiesWhereThePeerPutsIt(Kind kind, String target, String path) {
+    void aTargetLiesWhereDockerPutsIt(Kind kind, String target, String path) {
         var reference = new FileReference("n", Optional.empty(), target, "0", "0", 0444);
 
         assertThat(SecretFiles.target(new AssignedFile(new ContentKey(kind, "x"), reference)))
@@ -118,33 +118,33 @@ class SecretFilesTest {
     @Test
     void anArchiveIsUnpackedOnItsOwnFileSystemAndRemovedWithoutFollowingLinks() throws IOException, RuntimeFailure {
         var memory = new FakeMemoryMount();
-        var files = SecretFiles.at(folder, memory);
+        var files = SecretFiles.at(directory, memory);
         files.place("t2", List.of(file("password", "0400")), Optional.empty(), _ -> content());
 
         var placed = files.place("t1", List.of(archive()), Optional.empty(), _ -> archiveWithLink("target"));
 
-        var root = folder.resolve("t1/0/content");
+        var root = directory.resolve("t1/0/content");
         assertThat(placed).isEqualTo(new Placed.Ready(List.of(new FileBind(root, "/conf", false))));
         assertThat(Files.getAttribute(root, "unix:mode")).isEqualTo(0040750);
         assertThat(Files.readSymbolicLink(root.resolve("link"))).hasToString("target");
-        assertThat(memory.mounted(folder.resolve("t1/0"))).isTrue();
+        assertThat(memory.mounted(directory.resolve("t1/0"))).isTrue();
 
-        Files.createSymbolicLink(root.resolve("written"), folder.resolve("t2"));
+        Files.createSymbolicLink(root.resolve("written"), directory.resolve("t2"));
         files.remove("t1");
 
-        assertThat(memory.mounted(folder.resolve("t1/0"))).isFalse();
+        assertThat(memory.mounted(directory.resolve("t1/0"))).isFalse();
         assertThat(files.tasks()).containsExactly("t2");
-        assertThat(folder.resolve("t2/0")).exists();
+        assertThat(directory.resolve("t2/0")).exists();
     }
 
     @Test
     void anArchiveWithALinkThatLeavesItIsRefused() throws IOException {
-        var files = SecretFiles.at(folder, new FakeMemoryMount());
+        var files = SecretFiles.at(directory, new FakeMemoryMount());
 
         assertThatThrownBy(() -> files.place("t1", List.of(archive()), Optional.empty(), _ -> archiveWithLink("../t2")))
                 .isInstanceOf(RuntimeFailure.class)
                 .hasMessage("cannot unpack config /conf: the link ./link leaves the archive");
-        assertThat(folder.resolve("t1/0")).isEmptyDirectory();
+        assertThat(directory.resolve("t1/0")).isEmptyDirectory();
     }
 
     private AssignedFile archive() {
@@ -166,8 +166,8 @@ class SecretFilesTest {
 
     private AssignedFile file(String target, String mode) {
         try {
-            var uid = Files.getAttribute(folder, "unix:uid").toString();
-            var gid = Files.getAttribute(folder, "unix:gid").toString();
+            var uid = Files.getAttribute(directory, "unix:uid").toString();
+            var gid = Files.getAttribute(directory, "unix:gid").toString();
             return new AssignedFile(
                     KEY, new FileReference(target, Optional.empty(), target, uid, gid, Integer.parseInt(mode, 8)));
         } catch (IOException failure) {

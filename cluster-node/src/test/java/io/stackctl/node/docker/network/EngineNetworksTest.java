@@ -50,8 +50,8 @@ class EngineNetworksTest {
     private final EngineNetworks networks;
     private final Path switchedOff;
 
-    EngineNetworksTest(@TempDir Path folder) throws IOException {
-        switchedOff = Files.writeString(folder.resolve("disable_ipv6"), "0\n");
+    EngineNetworksTest(@TempDir Path directory) throws IOException {
+        switchedOff = Files.writeString(directory.resolve("disable_ipv6"), "0\n");
         engine = new FakeNetworkEngine();
         http = new EngineHttp(engine.address());
         networks = new EngineNetworks(
@@ -82,7 +82,7 @@ class EngineNetworksTest {
     }
 
     @Test
-    void addressesOfADockerSwarmsNetworkAreSeenThoughTheMachineHasNoCardThere() throws RuntimeFailure {
+    void addressesOfADockerSwarmsNetworkAreSeenThoughTheHostHasNoCardThere() throws RuntimeFailure {
         engine.make(JSON.readTree("""
                 {"Name": "shop_default", "Driver": "overlay", "IPAM": {"Config": [{"Subnet": "10.9.0.0/24"}]}}
                 """).asObject());
@@ -137,7 +137,7 @@ class EngineNetworksTest {
     }
 
     @Test
-    void peopleAskForThemByTheClustersName() throws RuntimeFailure {
+    void usersRequestThemByTheClustersName() throws RuntimeFailure {
         networks.ensure(network(RANGE));
         networks.ensure(network(RANGE));
         assertThat(engine.names()).containsExactly("tools");
@@ -149,7 +149,7 @@ class EngineNetworksTest {
     }
 
     @Test
-    void oneThatWasMadeForTasksAloneStaysWhileContainersAreOnIt() throws RuntimeFailure {
+    void oneThatWasCreatedForTasksAloneStaysWhileContainersAreOnIt() throws RuntimeFailure {
         networks.ensure(network(Optional.empty()));
         engine.run(VISITOR);
         networks.ensure(network(RANGE));
@@ -161,7 +161,7 @@ class EngineNetworksTest {
     }
 
     @Test
-    void aNetworkOfSomebodyElseKeepsItsName() throws RuntimeFailure {
+    void aNetworkOfAnotherOwnerKeepsItsName() throws RuntimeFailure {
         engine.make(ContainerRequest.object().put("Name", "tools"));
         networks.ensure(network(RANGE));
         networks.ensure(network(RANGE));
@@ -172,7 +172,7 @@ class EngineNetworksTest {
     }
 
     @Test
-    void whoHasJoinedIsKnownByItsNamesAndAddresses() throws RuntimeFailure {
+    void aContainerThatHasJoinedIsKnownByItsNamesAndAddresses() throws RuntimeFailure {
         networks.ensure(network(RANGE));
         engine.run(VISITOR);
         assertThat(networks.joined())
@@ -245,7 +245,7 @@ class EngineNetworksTest {
     }
 
     @Test
-    void aMachineWhoseIpv6IsSwitchedOffSaysSo() throws Exception {
+    void aHostWhoseIpv6IsSwitchedOffReportsIt() throws Exception {
         Files.writeString(switchedOff, "1\n");
         networks.ensure(withIpv6(RANGE));
         assertThat(engine.network("tools").path("EnableIPv6").asBoolean()).isFalse();

@@ -31,14 +31,14 @@ class EngineResolverTest {
     }
 
     private void engine(int pid, Path itsRoot, String arguments) throws IOException {
-        var folder = Files.createDirectories(root.resolve("proc/" + pid));
-        Files.writeString(folder.resolve("comm"), "dockerd\n");
-        Files.writeString(folder.resolve("cmdline"), ("dockerd " + arguments + " ").replace(' ', '\0'));
-        Files.createSymbolicLink(folder.resolve("root"), itsRoot);
+        var directory = Files.createDirectories(root.resolve("proc/" + pid));
+        Files.writeString(directory.resolve("comm"), "dockerd\n");
+        Files.writeString(directory.resolve("cmdline"), ("dockerd " + arguments + " ").replace(' ', '\0'));
+        Files.createSymbolicLink(directory.resolve("root"), itsRoot);
     }
 
     private List<String> servers(String dataRoot) {
-        resolver.look(ContainerRequest.object()
+        resolver.refresh(ContainerRequest.object()
                 .put("DockerRootDir", root.resolve(dataRoot).toString()));
         return resolver.servers().stream().map(InetAddress::getHostAddress).toList();
     }
@@ -83,7 +83,7 @@ class EngineResolverTest {
     }
 
     @Test
-    void anEngineInAContainerHasNoSay() throws IOException {
+    void anEngineInAContainerHasNoInfluence() throws IOException {
         Files.createDirectories(root.resolve("inner/var/lib/docker"));
         engine(7, root.resolve("inner"), "--dns 192.0.2.1");
         assertThat(servers("var/lib/docker")).isEmpty();

@@ -28,7 +28,7 @@ final class FakeNetworkEngine implements AutoCloseable {
 
     FakeNetworkEngine() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.createContext("/", this::answer);
+        server.createContext("/", this::respond);
         server.start();
     }
 
@@ -85,44 +85,44 @@ final class FakeNetworkEngine implements AutoCloseable {
                 .findFirst();
     }
 
-    private synchronized void answer(HttpExchange exchange) throws IOException {
+    private synchronized void respond(HttpExchange exchange) throws IOException {
         var path = exchange.getRequestURI().getPath().replaceFirst("^/v[0-9.]+", "");
         var last = path.substring(path.lastIndexOf('/') + 1);
         switch (exchange.getRequestMethod() + " " + path.replaceFirst("/[^/]+$", "/")) {
-            case "GET /" -> say(exchange, 200, path.equals("/version") ? version() : labelled(exchange));
+            case "GET /" -> send(exchange, 200, path.equals("/version") ? version() : labeled(exchange));
             case "GET /networks/" ->
-                say(
+                send(
                         exchange,
                         find(last).isPresent() ? 200 : 404,
                         find(last).map(JsonNode::toString).orElse("{}"));
             case "POST /networks/" -> {
                 var wanted = (ObjectNode) JSON.readTree(exchange.getRequestBody());
                 if (refusesIpv6 && wanted.path("EnableIPv6").asBoolean(false)) {
-                    say(exchange, 500, "{\"message\": \"no IPv6 here\"}");
+                    send(exchange, 500, "{\"message\": \"no IPv6 here\"}");
                     return;
                 }
                 boolean taken = find(name(wanted)).isPresent();
                 if (!taken
                         && networks.stream().anyMatch(network -> subnet(network).equals(subnet(wanted)))) {
-                    say(exchange, 403, "{\"message\": \"Pool overlaps with other one on this address space\"}");
+                    send(exchange, 403, "{\"message\": \"Pool overlaps with other one on this address space\"}");
                     return;
                 }
                 if (!taken) {
                     make(wanted);
                 }
-                say(exchange, taken ? 409 : 201, "{\"message\": \"network exists\"}");
+                send(exchange, taken ? 409 : 201, "{\"message\": \"network exists\"}");
             }
             case "DELETE /networks/" -> {
                 var gone = find(last);
                 if (gone.isPresent() && miscounts) {
-                    say(exchange, 403, "{\"message\": \"error while removing network: it has active endpoints\"}");
+                    send(exchange, 403, "{\"message\": \"error while removing network: it has active endpoints\"}");
                     return;
                 }
                 gone.ifPresent(networks::remove);
-                say(exchange, gone.isPresent() ? 204 : 404, "");
+                send(exchange, gone.isPresent() ? 204 : 404, "");
             }
-            case "GET /containers/" -> say(exchange, 200, JSON.writeValueAsString(containers));
-            default -> say(exchange, 200, containers.getFirst().toString());
+            case "GET /containers/" -> send(exchange, 200, JSON.writeValueAsString(containers));
+            default -> send(exchange, 200, containers.getFirst().toString());
         }
     }
 
@@ -130,7 +130,7 @@ final class FakeNetworkEngine implements AutoCloseable {
         return "{\"ApiVersion\": \"1.44\", \"MinAPIVersion\": \"1.24\"}";
     }
 
-    private String labelled(HttpExchange exchange) {
+    private String labeled(HttpExchange exchange) {
         var query = URLDecoder.decode(
                 Optional.ofNullable(exchange.getRequestURI().getRawQuery()).orElse("filters={}"),
                 StandardCharsets.UTF_8);
@@ -148,7 +148,7 @@ final class FakeNetworkEngine implements AutoCloseable {
                 .toList());
     }
 
-    private static void say(HttpExchange exchange, int code, String text) throws IOException {
+    private static void send(HttpExchange exchange, int code, String text) throws IOException {
         var bytes = text.getBytes(StandardCharsets.UTF_8);
         exchange.sendResponseHeaders(code, bytes.length == 0 ? -1 : bytes.length);
         try (var body = exchange.getResponseBody()) {

@@ -21,7 +21,7 @@ class HostNetworkScannerTest {
     }
 
     @Test
-    void routesAreThoseOfTheMachineAndNotOfItsCluster() throws IOException {
+    void routesAreThoseOfTheHostAndNotOfItsCluster() throws IOException {
         var own = Bridge.name(new NetworkId("n1"));
         write("proc/net/route", """
                 Iface\tDestination\tGateway\tFlags\tRefCnt\tUse\tMetric\tMask\tMTU\tWindow\tIRTT
@@ -45,7 +45,7 @@ class HostNetworkScannerTest {
      * route.
      */
     @Test
-    void nameServersAreReachedAsWellAlsoThoseBehindOneOfTheMachine() throws IOException {
+    void nameServersAreReachedAsWellAlsoThoseBehindOneOfTheHost() throws IOException {
         write("etc/resolv.conf", "search corp\nnameserver 127.0.0.53\noptions edns0\n");
         write("run/systemd/resolve/resolv.conf", "nameserver 10.0.0.2\nnameserver fd00::1\nnameserver eth0\n");
 

@@ -30,7 +30,7 @@ class RouterAdvertisementsTest {
     }
 
     @Test
-    void onlyAWayThatARouterHasToldIsKept() throws IOException {
+    void onlyAPathThatARouterHasAdvertisedIsKept() throws IOException {
         Files.createDirectories(root.resolve("proc/net"));
         Files.writeString(root.resolve("proc/net/ipv6_route"), ROUTES);
         for (var face : List.of("eth0", "eth1", "eth2")) {
@@ -44,7 +44,7 @@ class RouterAdvertisementsTest {
     }
 
     @Test
-    void aMachineWithoutIpv6HasNothingToKeep() {
+    void aHostWithoutIpv6HasNothingToKeep() {
         new RouterAdvertisements(root).keep();
         assertThat(root).isEmptyDirectory();
     }

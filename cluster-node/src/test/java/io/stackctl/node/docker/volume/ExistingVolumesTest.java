@@ -22,7 +22,7 @@ class ExistingVolumesTest {
             "{\"Name\": \"demo_data\", \"Driver\": \"local\", \"Options\": {\"type\": \"nfs\", \"o\": \"addr=10.0.0.1\"}}";
 
     @Test
-    void aVolumeThatWasMadeOtherwiseIsNamedWithoutTheValuesOfItsOptions() throws Exception {
+    void aVolumeThatWasCreatedWithOtherOptionsIsNamedWithoutTheValuesOfItsOptions() throws Exception {
         assertThat(warnings(volume(Map.of("type", "nfs", "o", "addr=10.0.0.2,password=hush"), true)))
                 .containsExactly(
                         "volume demo_data already exists with different options than the service specifies (o); Docker uses the existing volume unchanged");
@@ -31,7 +31,7 @@ class ExistingVolumesTest {
     }
 
     @Test
-    void ofAnExternalVolumeOnlyTheNameIsSaid() throws Exception {
+    void ofAnExternalVolumeOnlyTheNameIsSpecified() throws Exception {
         assertThat(warnings(volume(Map.of(), false))).isEmpty();
         assertThat(warnings(volume(Map.of(), true))).hasSize(1);
     }
@@ -50,10 +50,10 @@ class ExistingVolumesTest {
         engine.createContext("/", exchange -> {
             var target = exchange.getRequestURI().getPath();
             boolean version = target.equals("/version");
-            var answer = version ? "{\"ApiVersion\": \"1.44\", \"MinAPIVersion\": \"1.24\"}" : MADE;
+            var response = version ? "{\"ApiVersion\": \"1.44\", \"MinAPIVersion\": \"1.24\"}" : MADE;
             exchange.sendResponseHeaders(version || target.endsWith("/volumes/demo_data") ? 200 : 404, 0);
             try (var body = exchange.getResponseBody()) {
-                body.write(answer.getBytes(StandardCharsets.UTF_8));
+                body.write(response.getBytes(StandardCharsets.UTF_8));
             }
         });
         engine.start();

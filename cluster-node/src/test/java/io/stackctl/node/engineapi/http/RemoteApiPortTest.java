@@ -59,7 +59,7 @@ final class RemoteApiPortTest {
     private static final char[] NO_PASSWORD = {};
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final EventLoops loops = EventLoops.start(2);
     private final Authority authority = Authority.create(Instant.now());
@@ -72,15 +72,15 @@ final class RemoteApiPortTest {
 
     @BeforeEach
     void open() throws Exception {
-        engine = new ScriptedEngine(folder.resolve("engine.sock"), client -> {
-            client.hear("\n\n");
-            client.say("HTTP/1.1 101 UPGRADED\nConnection: Upgrade\nUpgrade: tcp\n\nprompt> ");
-            client.say("got " + client.rest());
+        engine = new ScriptedEngine(directory.resolve("engine.sock"), client -> {
+            client.receive("\n\n");
+            client.send("HTTP/1.1 101 UPGRADED\nConnection: Upgrade\nUpgrade: tcp\n\nprompt> ");
+            client.send("got " + client.rest());
         });
         Endpoints endpoints = (_, path) -> path.segments().getFirst().equals("ours")
                 ? Optional.of(request -> new ApiResponse.Whole(200, Map.of(), "remote: " + request.remote()))
                 : Optional.empty();
-        server = ApiServer.start(folder.resolve("docker.sock"), loops, engine.address(), endpoints);
+        server = ApiServer.start(directory.resolve("docker.sock"), loops, engine.address(), endpoints);
         var request = SigningRequest.create();
         var shown = new DockerApiServerSubject(MANAGER, List.of("localhost", "127.0.0.1"), CLUSTER);
         var chain = authority.issue(request.encoded(), shown, Trust.CERTIFICATE_LIFE, Instant.now());
@@ -131,8 +131,8 @@ final class RemoteApiPortTest {
 
     /** Connects with a manager's certificate and verifies the server's hostname, as Docker clients do. */
     private SSLSocket dial() throws Exception {
-        new CertificateFiles(folder.resolve("client")).write(credentials());
-        return dial(keys(Files.readString(folder.resolve("client").resolve("swarm-node.pem"))));
+        new CertificateFiles(directory.resolve("client")).write(credentials());
+        return dial(keys(Files.readString(directory.resolve("client").resolve("swarm-node.pem"))));
     }
 
     private SSLSocket dial(KeyManager... keys) throws GeneralSecurityException, IOException {
@@ -173,28 +173,28 @@ final class RemoteApiPortTest {
         return factory.getKeyManagers();
     }
 
-    private static void say(SSLSocket client, String text) throws IOException {
+    private static void send(SSLSocket client, String text) throws IOException {
         client.getOutputStream().write(text.replace("\n", "\r\n").getBytes(StandardCharsets.US_ASCII));
     }
 
-    private static String hear(SSLSocket client, String end) throws IOException {
-        var heard = new StringBuilder();
-        while (!heard.toString().endsWith(end)) {
+    private static String receive(SSLSocket client, String end) throws IOException {
+        var received = new StringBuilder();
+        while (!received.toString().endsWith(end)) {
             int next = client.getInputStream().read();
             if (next < 0) {
-                throw new IOException("the stream ended after " + heard);
+                throw new IOException("the stream ended after " + received);
             }
-            heard.append((char) next);
+            received.append((char) next);
         }
-        return heard.toString();
+        return received.toString();
     }
 
     @Test
-    void whoPipesIntoAContainerHearsItsAnswerAfterTheEndOfTheInput() throws Exception {
+    void aClientThatPipesIntoAContainerReceivesItsResponseAfterTheEndOfTheInput() throws Exception {
         try (var client = dial()) {
-            say(client, "POST /exec/1/start HTTP/1.1\nHost: docker\nConnection: Upgrade\nUpgrade: tcp\n\n");
-            hear(client, "prompt> ");
-            say(client, "typed");
+            send(client, "POST /exec/1/start HTTP/1.1\nHost: docker\nConnection: Upgrade\nUpgrade: tcp\n\n");
+            receive(client, "prompt> ");
+            send(client, "typed");
             client.shutdownOutput();
             assertThat(new String(client.getInputStream().readAllBytes(), StandardCharsets.US_ASCII))
                     .isEqualTo("got typed");
@@ -204,30 +204,30 @@ final class RemoteApiPortTest {
     @Test
     void aClientThatLosesItsRightsIsRefusedOnTheConnectionThatItHas() throws Exception {
         try (var client = dial()) {
-            say(client, "GET /ours HTTP/1.1\nHost: docker\n\n");
-            hear(client, "remote: true");
+            send(client, "GET /ours HTTP/1.1\nHost: docker\n\n");
+            receive(client, "remote: true");
             state = managedBy(Node.Role.WORKER);
-            say(client, "GET /ours HTTP/1.1\nHost: docker\n\n");
-            assertThat(hear(client, "is not a manager\"}\n")).contains("403 Forbidden");
+            send(client, "GET /ours HTTP/1.1\nHost: docker\n\n");
+            assertThat(receive(client, "is not a manager\"}\n")).contains("403 Forbidden");
         }
     }
 
     @Test
     void whatFlowsToAClientThatLosesItsRightsEnds() throws Exception {
         try (var client = dial()) {
-            say(client, "POST /exec/1/start HTTP/1.1\nHost: docker\nConnection: Upgrade\nUpgrade: tcp\n\n");
-            hear(client, "prompt> ");
+            send(client, "POST /exec/1/start HTTP/1.1\nHost: docker\nConnection: Upgrade\nUpgrade: tcp\n\n");
+            receive(client, "prompt> ");
             gate.expel(managedBy(Node.Role.WORKER));
             assertThat(client.getInputStream().readAllBytes()).isEmpty();
         }
     }
 
     @Test
-    void nobodyIsServedWithoutACertificate() throws Exception {
+    void nothingIsServedWithoutACertificate() throws Exception {
         try (var client = dial(new KeyManager[0])) {
             assertThatThrownBy(() -> {
-                        say(client, "GET /ours HTTP/1.1\nHost: docker\n\n");
-                        hear(client, "remote");
+                        send(client, "GET /ours HTTP/1.1\nHost: docker\n\n");
+                        receive(client, "remote");
                     })
                     .isInstanceOf(IOException.class);
         }

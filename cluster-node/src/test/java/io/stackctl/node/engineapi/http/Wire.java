@@ -27,7 +27,7 @@ final class Wire implements AutoCloseable {
     }
 
     /** Sends the text with each line feed converted to CRLF. */
-    void say(String text) throws IOException {
+    void send(String text) throws IOException {
         send(text.replace("\n", "\r\n").getBytes(StandardCharsets.ISO_8859_1));
     }
 
@@ -36,20 +36,20 @@ final class Wire implements AutoCloseable {
     }
 
     /** Reads until the given text arrives, and returns everything up to and including it. */
-    String hear(String end) throws IOException {
+    String receive(String end) throws IOException {
         var wanted = end.replace("\n", "\r\n");
-        var heard = new ByteArrayOutputStream();
-        while (!heard.toString(StandardCharsets.ISO_8859_1).endsWith(wanted)) {
+        var received = new ByteArrayOutputStream();
+        while (!received.toString(StandardCharsets.ISO_8859_1).endsWith(wanted)) {
             int next = in.read();
             if (next < 0) {
-                throw new IOException("the stream ended after " + heard.toString(StandardCharsets.ISO_8859_1));
+                throw new IOException("the stream ended after " + received.toString(StandardCharsets.ISO_8859_1));
             }
-            heard.write(next);
+            received.write(next);
         }
-        return heard.toString(StandardCharsets.ISO_8859_1).replace("\r\n", "\n");
+        return received.toString(StandardCharsets.ISO_8859_1).replace("\r\n", "\n");
     }
 
-    byte[] hear(int bytes) throws IOException {
+    byte[] receive(int bytes) throws IOException {
         return in.readNBytes(bytes);
     }
 

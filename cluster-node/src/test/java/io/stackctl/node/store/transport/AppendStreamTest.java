@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
  */
 class AppendStreamTest {
     private final ScheduledExecutorService deadlines = Executors.newSingleThreadScheduledExecutor();
-    private final List<Throwable> heard = new ArrayList<>();
+    private final List<Throwable> received = new ArrayList<>();
 
     @AfterEach
     void stop() {
@@ -32,22 +32,22 @@ class AppendStreamTest {
     }
 
     @Test
-    void whereTheStreamGoesOnTheSenderIsTold() {
+    void whereTheStreamContinuesTheSenderIsInformed() {
         var stream = AppendStream.open(new WithoutMemory(false), deadlines, new ReplicationThrottle());
         assertThatThrownBy(() -> send(stream)).isInstanceOf(OutOfMemoryError.class);
-        assertThat(heard).isEmpty();
+        assertThat(received).isEmpty();
     }
 
     @Test
     void whereTheStreamEndsOverItTheWaiterIs() {
         var stream = AppendStream.open(new WithoutMemory(true), deadlines, new ReplicationThrottle());
         assertThat(send(stream)).isTrue();
-        assertThat(heard).hasSize(1);
+        assertThat(received).hasSize(1);
         assertThat(send(stream)).isFalse();
     }
 
     private boolean send(AppendStream stream) {
-        return stream.send(RaftRequest.newBuilder(), (_, failure) -> heard.add(failure), Duration.ofMinutes(1));
+        return stream.send(RaftRequest.newBuilder(), (_, failure) -> received.add(failure), Duration.ofMinutes(1));
     }
 
     /** {@code ends} is whether a call closes when one of its messages fails. */

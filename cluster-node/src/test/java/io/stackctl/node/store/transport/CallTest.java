@@ -22,7 +22,7 @@ class CallTest {
         assertThat(arrived)
                 .isInstanceOfSatisfying(
                         RpcRequests.ErrorResponse.class,
-                        said -> assertThat(said.getErrorMsg()).isEqualTo("not you"));
+                        output -> assertThat(output.getErrorMsg()).isEqualTo("not you"));
     }
 
     /** The other kinds may be empty. */

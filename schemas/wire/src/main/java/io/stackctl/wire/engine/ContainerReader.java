@@ -88,12 +88,12 @@ final class ContainerReader {
     private Naming naming(RequestObject container) throws SpecException {
         var hosts = new ArrayList<Naming.Host>();
         for (var line : container.texts("Hosts")) {
-            var words = line.strip().split("\\s+", -1);
-            if (words.length < 2) {
+            var fields = line.strip().split("\\s+", -1);
+            if (fields.length < 2) {
                 container.warn("Hosts", "has an entry that was ignored: use the form \"ADDRESS NAME\"");
             }
-            for (int i = 1; i < words.length; i++) {
-                hosts.add(new Naming.Host(words[i], words[0]));
+            for (int i = 1; i < fields.length; i++) {
+                hosts.add(new Naming.Host(fields[i], fields[0]));
             }
         }
         var dns = container.part("DNSConfig");

@@ -61,7 +61,7 @@ final class PrivilegeReader {
     private static List<String> options(RequestObject privileges, List<String> before, SubmittedForm submitted)
             throws SpecException {
         for (var name : List.of("CredentialSpec", "SELinuxContext", "Seccomp", "AppArmor")) {
-            if (privileges.part(name).says()) {
+            if (privileges.part(name).hasValue()) {
                 throw new SpecException(
                         "Privileges." + name + " cannot be set through this API yet: deploy the service from a"
                                 + " compose file with security_opt");

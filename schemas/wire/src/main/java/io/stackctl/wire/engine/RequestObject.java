@@ -54,14 +54,14 @@ public final class RequestObject {
     }
 
     /** Returns whether any field has a non-empty value. Some clients send every field, set or not. */
-    public boolean says() {
-        return fields.values().stream().anyMatch(RequestObject::says);
+    public boolean hasValue() {
+        return fields.values().stream().anyMatch(RequestObject::hasValue);
     }
 
     /** Zero counts as a value: a swap limit of 0 disables swap. */
-    private static boolean says(JsonNode value) {
+    private static boolean hasValue(JsonNode value) {
         if (value.isContainer()) {
-            return value.valueStream().anyMatch(RequestObject::says);
+            return value.valueStream().anyMatch(RequestObject::hasValue);
         }
         return value.isBoolean()
                 ? value.booleanValue()
@@ -196,7 +196,7 @@ public final class RequestObject {
 
     private Stream<String> allWarnings() {
         var unread = fields.entrySet().stream()
-                .filter(field -> !handled.contains(field.getKey()) && says(field.getValue()))
+                .filter(field -> !handled.contains(field.getKey()) && hasValue(field.getValue()))
                 .map(Map.Entry::getKey)
                 .map(name -> place + "." + name.substring(0, Math.min(name.length(), LONGEST_NAME))
                         + " is not supported and was ignored");

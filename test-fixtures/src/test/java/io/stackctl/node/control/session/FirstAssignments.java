@@ -14,10 +14,10 @@ public final class FirstAssignments {
     private FirstAssignments() {}
 
     /** Encodes the node's tasks, with their secrets and registry credentials opened. Fails if the feed contains a bug. */
-    public static Assignments of(Pictures pictures, NodeId node) {
+    public static Assignments of(Pictures nodeStates, NodeId node) {
         var quarantines = new Quarantines(InstantSource.system(), () -> {});
         var message = new AssignmentFeed(false, LogFormat.HIGHEST, Comparisons.ANEW, quarantines)
-                .next(pictures.picture(node), pictures.state())
+                .next(nodeStates.picture(node), nodeStates.state())
                 .orElseThrow();
         ContainedBugs.assertNone(quarantines.bugCounts());
         return message;

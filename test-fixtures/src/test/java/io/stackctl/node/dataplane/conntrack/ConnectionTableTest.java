@@ -40,8 +40,8 @@ class ConnectionTableTest {
     private HostProgram conntrack;
 
     @BeforeEach
-    void open(@TempDir Path folder) {
-        host = Namespaces.open(List.of(), "true", folder.resolve("log"));
+    void open(@TempDir Path directory) {
+        host = Namespaces.open(List.of(), "true", directory.resolve("log"));
         var words = new ArrayList<>(host.entrance());
         words.add(Commands.path("conntrack", "conntrack"));
         conntrack = HostProgram.of(words);
@@ -52,23 +52,23 @@ class ConnectionTableTest {
         host.close();
     }
 
-    private static String connection(String protocol, int from, String asked, int port, String answering) {
-        var client = asked.contains(":") ? "fd00::9" : "192.0.2.9";
+    private static String connection(String protocol, int from, String requested, int port, String responding) {
+        var client = requested.contains(":") ? "fd00::9" : "192.0.2.9";
         return "-I -t 600 -p %s -s %s --sport %d -d %s --dport %d -r %s --reply-port-src 80 -q %s --reply-port-dst %d%s"
                 .formatted(
                         protocol,
                         client,
                         from,
-                        asked,
+                        requested,
                         port,
-                        answering,
+                        responding,
                         client,
                         from,
                         protocol.equals("tcp") ? " --state ESTABLISHED" : "");
     }
 
-    private static String stream(int from, String answering) {
-        return connection("tcp", from, ASKED, 8080, answering);
+    private static String stream(int from, String responding) {
+        return connection("tcp", from, ASKED, 8080, responding);
     }
 
     private void remember(String... connections) throws IOException {
@@ -99,7 +99,7 @@ class ConnectionTableTest {
     }
 
     @Test
-    void whatAnAddressAnsweredIsForgottenWhicheverNodePassedItOn() throws IOException {
+    void connectionsServedByAnAddressAreForgottenWhicheverNodePassedItOn() throws IOException {
         remember(
                 stream(1, GONE),
                 stream(2, GONE) + " --orig-zone 7",
@@ -108,14 +108,14 @@ class ConnectionTableTest {
                 stream(2, OTHER),
                 connection("udp", 5, ASKED, 53, OTHER));
 
-        forget(ConnectionSelector.answeredBy(ofLiteral(GONE)));
+        forget(ConnectionSelector.servedBy(ofLiteral(GONE)));
 
         assertThat(remembered()).containsExactly(2, 5);
         assertThat(conntrack.list("-L")).doesNotContain(GONE);
     }
 
     @Test
-    void datagramsAreForgottenByWhatTheirClientAsked() throws IOException {
+    void datagramsAreForgottenByTheirOriginalDestination() throws IOException {
         remember(
                 connection("udp", 1, ASKED, 8080, GONE) + " --orig-zone 7",
                 connection("udp", 2, ASKED, 8081, GONE),
@@ -123,12 +123,12 @@ class ConnectionTableTest {
                 connection("udp", 4, ASKED, 8080, OTHER),
                 connection("udp", 5, "10.5.0.100", 80, OTHER),
                 stream(6, GONE));
-        var ofGone = ConnectionSelector.datagramsAnsweredBy(ofLiteral(GONE));
+        var ofGone = ConnectionSelector.datagramsServedBy(ofLiteral(GONE));
 
         forget(ofGone.sentToPort(8080));
         assertThat(remembered()).containsExactly(2, 3, 4, 5, 6);
 
-        forget(ofGone.sentTo(ofLiteral("10.5.0.100")), ConnectionSelector.answeredBy(ofLiteral(OTHER)));
+        forget(ofGone.sentTo(ofLiteral("10.5.0.100")), ConnectionSelector.servedBy(ofLiteral(OTHER)));
         assertThat(remembered()).containsExactly(2, 6);
     }
 
@@ -141,14 +141,14 @@ class ConnectionTableTest {
                 connection("udp", 4, "fd00::1", 8080, "fd01::3"));
 
         forget(
-                ConnectionSelector.answeredBy(ofLiteral(GONE)),
-                ConnectionSelector.datagramsAnsweredBy(ofLiteral("fd01::2")));
+                ConnectionSelector.servedBy(ofLiteral(GONE)),
+                ConnectionSelector.datagramsServedBy(ofLiteral("fd01::2")));
 
         assertThat(remembered()).containsExactly(2, 4);
     }
 
     @Test
-    void ofTasksThatLeaveWhatWasLedThereAndIsClosedIsForgotten() throws IOException {
+    void ofTasksThatLeaveWhatWasRoutedThereAndIsClosedIsForgotten() throws IOException {
         remember(
                 stream(1, GONE).replace("ESTABLISHED", "TIME_WAIT") + " --orig-zone 7",
                 stream(2, GONE).replace("ESTABLISHED", "CLOSE"),
@@ -174,7 +174,7 @@ class ConnectionTableTest {
         rememberMany(IntStream.rangeClosed(1, 7_000).mapToObj(port -> stream(port, "10.5.1." + port % 7)));
 
         forget(IntStream.rangeClosed(1, 6)
-                .mapToObj(task -> ConnectionSelector.answeredBy(ofLiteral("10.5.1." + task)))
+                .mapToObj(task -> ConnectionSelector.servedBy(ofLiteral("10.5.1." + task)))
                 .toArray(ConnectionSelector[]::new));
 
         assertThat(remembered()).hasSize(1_000).allMatch(port -> port % 7 == 0);
@@ -201,7 +201,7 @@ class ConnectionTableTest {
 
     /** Otherwise every service change would make the daemon read all connections of a busy host. */
     @Test
-    void theKernelListsNoMoreThanIsAskedFor() throws IOException {
+    void theKernelListsNoMoreThanIsRequested() throws IOException {
         remember(stream(1, GONE), connection("udp", 2, ASKED, 53, GONE), connection("udp", 3, ASKED, 54, OTHER));
         var gone = Optional.of(Inet4Address.ofLiteral(GONE));
 
@@ -226,9 +226,9 @@ class ConnectionTableTest {
     }
 
     @Test
-    void onlyKernelsThatCanDoItAreAskedForAnAnsweringAddress() {
+    void onlyKernelsThatCanDoItFilterByReplyAddress() {
         assertThat(List.of("4.19.0-6", "5.4.0", "5.10.0-8-amd64", "5.14.0-503.el9", "5.16.0", "6.1.0-18", "10.0", ""))
-                .filteredOn(Connection::filtersByAnswers)
+                .filteredOn(Connection::filtersByReplyAddress)
                 .containsExactly("5.16.0", "6.1.0-18", "10.0");
     }
 
@@ -238,7 +238,7 @@ class ConnectionTableTest {
 
         public static void main(String[] arguments) {
             try (var table = new ConnectionTable()) {
-                table.forget(List.of(ConnectionSelector.answeredBy(ofLiteral(GONE))));
+                table.forget(List.of(ConnectionSelector.servedBy(ofLiteral(GONE))));
                 System.out.println("goes on with " + table.forgetClosed(Set.of(ofLiteral(GONE))));
             }
             System.out.println("is refused: " + ConnectionTable.refusal().isPresent());
@@ -246,29 +246,29 @@ class ConnectionTableTest {
     }
 
     @Test
-    void aNodeThatTheKernelRefusesSaysSoOnceAndGoesOn() throws IOException {
+    void aNodeThatTheKernelRefusesReportsItOnceAndContinues() throws IOException {
         remember(stream(1, GONE));
         var words = new ArrayList<>(host.entrance());
         words.addAll(
                 List.of(Commands.path("setpriv", "util-linux"), "--bounding-set=-net_admin", "--inh-caps=-net_admin"));
         words.addAll(Commands.java(Node.class));
 
-        var said = String.join("\n", Commands.output(words.toArray(String[]::new)));
+        var output = String.join("\n", Commands.output(words.toArray(String[]::new)));
 
-        assertThat(said)
+        assertThat(output)
                 .containsOnlyOnce("connections stay pinned to removed tasks")
                 .contains("(errno 1);", "CAP_NET_ADMIN", "goes on with []", "is refused: true");
         assertThat(remembered()).containsExactly(1);
     }
 
     @Test
-    void aNodeThatTheKernelLetsAtItsConnectionsHasNothingToTell() {
+    void aNodeThatTheKernelLetsAtItsConnectionsHasNothingToReport() {
         NetworkThread.run(
                 host.network(), () -> assertThat(ConnectionTable.refusal()).isEmpty());
     }
 
     @Test
-    void whatTheKernelRefusesIsSaid() {
+    void whatTheKernelRefusesIsReported() {
         try (var kernel = kernel()) {
             assertThatIOException()
                     .isThrownBy(() -> kernel.remove(KernelConnections.IPV4, List.of(NetlinkMessages.nested(2))))

@@ -45,12 +45,12 @@ class AttachedContainerRulesTest {
     void tasksOfOtherNodesReachOneWhoseHardwareAddressTheyCannotKnow() throws IOException {
         var frames = new MacRewriteTable(hosts.program("h2", "nft", "nftables"), "test");
         hosts.run("joined", "ip link set eth0 address 0e:11:22:33:44:55");
-        assertThat(hosts.ask("task", "tcp", "10.5.0.240", 80, 1)).containsExactly("timeout");
+        assertThat(hosts.query("task", "tcp", "10.5.0.240", 80, 1)).containsExactly("timeout");
         frames.hold(Map.of(address("10.5.0.240"), "0e:11:22:33:44:55"));
-        assertThat(hosts.ask("task", "tcp", "10.5.0.240", 80, 1)).containsExactly("joined 10.5.0.2");
+        assertThat(hosts.query("task", "tcp", "10.5.0.240", 80, 1)).containsExactly("joined 10.5.0.2");
         hosts.run("h2", "nft delete table bridge test");
         frames.hold(Map.of(address("10.5.0.240"), "0e:11:22:33:44:55"));
-        assertThat(hosts.ask("task", "tcp", "10.5.0.240", 80, 1)).containsExactly("joined 10.5.0.2");
+        assertThat(hosts.query("task", "tcp", "10.5.0.240", 80, 1)).containsExactly("joined 10.5.0.2");
         frames.hold(Map.of());
         assertThat(hosts.read("h2", "nft list tables bridge")).isEmpty();
     }
@@ -60,7 +60,7 @@ class AttachedContainerRulesTest {
      * names.
      */
     @Test
-    void whatTheyAskAnyNameServerTheNodesOwnAnswers() throws IOException {
+    void theNodesResolverServesQueriesToAnyNameServer() throws IOException {
         new KernelTable(hosts.program("h2", "nft", "nftables"), "test", "vx-transit", _ -> 0)
                 .hold(new NodeRules(
                         Optional.empty(),
@@ -72,7 +72,7 @@ class AttachedContainerRulesTest {
                         Immutable.sorted(List.<Ipv4Address>of())));
         hosts.serve("h2", "resolver", RESOLVER, "");
         for (var protocol : List.of("udp", "tcp")) {
-            assertThat(hosts.ask("joined", protocol, "203.0.113.53", 53, 1))
+            assertThat(hosts.query("joined", protocol, "203.0.113.53", 53, 1))
                     .as(protocol)
                     .containsExactly("resolver 10.5.0.240");
         }

@@ -37,7 +37,7 @@ class BridgeFilterTest {
         public static void main(String[] arguments) {
             var firewall = new Firewall(new NodeId("test"));
             try {
-                firewall.follow(VirtualIpRulesTest.rules(address("10.5.0.2")));
+                firewall.apply(VirtualIpRulesTest.rules(address("10.5.0.2")));
             } catch (IOException refused) {
                 System.out.println(refused.getMessage());
             }
@@ -52,18 +52,18 @@ class BridgeFilterTest {
         public static void main(String[] arguments) throws IOException {
             var firewall = new Firewall(new NodeId("test"));
             var rules = VirtualIpRulesTest.rules(address("10.5.0.2"));
-            firewall.follow(rules);
+            firewall.apply(rules);
             var _ = HostProgram.find("ip")
                     .orElseThrow()
                     .run("", "address", "del", "10.5.0.100/32", "dev", "br-0123456789ab");
             firewall.check();
-            firewall.follow(rules);
+            firewall.apply(rules);
             System.out.println("has looked");
         }
     }
 
     @Test
-    void aServiceAddressThatSomebodyTakesFromTheBridgeIsPutBack() {
+    void aServiceAddressThatAnotherProcessTakesFromTheBridgeIsPutBack() {
         try (var hosts = SimulatedHosts.of("""
                 host 1
                 bridge 1 br-0123456789ab 10.5.0
@@ -72,12 +72,12 @@ class BridgeFilterTest {
                 """)) {
             assertThat(hosts.read("h1", command(RobbedNode.class))).contains("has looked");
 
-            assertThat(hosts.ask("client", "tcp", "10.5.0.100", 80, 1)).containsExactly("task 10.5.0.4");
+            assertThat(hosts.query("client", "tcp", "10.5.0.100", 80, 1)).containsExactly("task 10.5.0.4");
         }
     }
 
     @Test
-    void aNodeThatCannotMakeItsBridgeAnswerForServicesDoesNotFollow() {
+    void aNodeThatCannotAddVirtualIpsToItsBridgeIsOutOfSync() {
         try (var hosts = SimulatedHosts.of("host 1\nbridge 1 br-0123456789ab 10.5.0\n")) {
             assertThat(hosts.read("h1", BRIDGE_OPTIONS_FAIL + NODE)).contains("nf_call_iptables", "follows: false");
             assertThat(hosts.read("h1", NODE)).contains("follows: true");
@@ -97,7 +97,7 @@ class BridgeFilterTest {
             assertThat(hosts.read("h1", "mount -o remount,bind,ro /sys && " + NODE))
                     .contains("follows: true");
 
-            assertThat(hosts.ask("client", "tcp", "10.5.0.100", 80, 1)).containsExactly("task 10.5.0.4");
+            assertThat(hosts.query("client", "tcp", "10.5.0.100", 80, 1)).containsExactly("task 10.5.0.4");
 
             hosts.run("h1", "ip link add veth1 type veth peer name peer1 && ip link set veth1 master br-0123456789ab");
             assertThat(hosts.read("h1", "mount -o remount,bind,ro /sys && " + NODE))
@@ -123,10 +123,10 @@ class BridgeFilterTest {
 
             assertThat(hosts.read("h1", NODE)).contains("follows: true");
 
-            assertThat(hosts.ask("client", "tcp", "10.5.0.100", 80, 1)).containsExactly("task 10.5.0.4");
-            assertThat(hosts.ask("neighbour", "tcp", "10.6.0.2", 80, 1)).containsExactly("guest 10.6.0.3");
+            assertThat(hosts.query("client", "tcp", "10.5.0.100", 80, 1)).containsExactly("task 10.5.0.4");
+            assertThat(hosts.query("neighbour", "tcp", "10.6.0.2", 80, 1)).containsExactly("guest 10.6.0.3");
             hosts.run("h1", "echo 1 > " + OF_ALL_BRIDGES);
-            assertThat(hosts.ask("neighbour", "tcp", "10.6.0.2", 80, 1)).containsExactly("timeout");
+            assertThat(hosts.query("neighbour", "tcp", "10.6.0.2", 80, 1)).containsExactly("timeout");
         }
     }
 }

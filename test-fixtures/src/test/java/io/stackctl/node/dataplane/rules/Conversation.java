@@ -9,14 +9,14 @@ import java.util.List;
 /** A TCP connection, or UDP datagrams from one client port, that a test sends lines over. */
 final class Conversation implements AutoCloseable {
     private final Process process;
-    private final BufferedWriter said;
-    private final BufferedReader heard;
+    private final BufferedWriter output;
+    private final BufferedReader received;
 
     Conversation(List<String> command) {
         try {
             this.process = new ProcessBuilder(command).redirectErrorStream(true).start();
-            this.said = process.outputWriter();
-            this.heard = process.inputReader();
+            this.output = process.outputWriter();
+            this.received = process.inputReader();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -25,16 +25,16 @@ final class Conversation implements AutoCloseable {
     /**
      * Sends a line. Returns the container's name and the client address that it sees, or that the connection has ended.
      */
-    String say() {
-        return say("x");
+    String send() {
+        return send("x");
     }
 
-    /** Like {@link #say()}, but sends a line that {@code peer.pl} interprets as a command. */
-    String say(String line) {
+    /** Like {@link #send()}, but sends a line that {@code peer.pl} interprets as a command. */
+    String send(String line) {
         try {
-            said.write(line + "\n");
-            said.flush();
-            return String.valueOf(heard.readLine());
+            output.write(line + "\n");
+            output.flush();
+            return String.valueOf(received.readLine());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

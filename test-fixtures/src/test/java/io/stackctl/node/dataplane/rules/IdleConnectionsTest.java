@@ -96,11 +96,11 @@ class IdleConnectionsTest {
 
     @ParameterizedTest
     @EnumSource
-    void anIdleConnectionLivesForADay(Way way) {
-        try (var connection = open(way)) {
-            assertThat(connection.say()).matches("(task|socket) .*");
+    void anIdleConnectionLivesForADay(Way path) {
+        try (var connection = open(path)) {
+            assertThat(connection.send()).matches("(task|socket) .*");
             // The timeout stays short until the last bytes are acknowledged.
-            for (var node : NODES.subList(0, way.nodes)) {
+            for (var node : NODES.subList(0, path.nodes)) {
                 Await.until(
                         node + " tracks the connection for a day",
                         LIMIT,
@@ -115,27 +115,27 @@ class IdleConnectionsTest {
 
     @ParameterizedTest
     @EnumSource
-    void whoHasClosedItsSideGetsALateAnswer(Way way) {
-        try (var connection = open(way)) {
-            assertThatALateAnswerComes(connection);
+    void aClientThatHasClosedItsSideGetsALateResponse(Way path) {
+        try (var connection = open(path)) {
+            assertThatALateResponseArrives(connection);
         }
     }
 
     @Test
-    void aLateAnswerComesAlsoAfterDaemonsRestartedAndANodeJoined() throws IOException {
+    void aLateResponseComesAlsoAfterDaemonsRestartedAndANodeJoined() throws IOException {
         try (var connection = open(Way.PORT_OVER_THE_TRANSIT)) {
             for (int host = 1; host <= 2; host++) {
                 var restarted = table(host);
                 restarted.hold(rules(host, 2));
                 restarted.hold(rules(host, 3));
             }
-            assertThatALateAnswerComes(connection);
+            assertThatALateResponseArrives(connection);
         }
     }
 
     /** The table is refilled rather than deleted, because deleting it would reset the connections' timeouts. */
     @Test
-    void aTableThatIsFilledAnewHasNothingOfWhatItHeld() throws IOException {
+    void aTableThatIsFilledAgainHasNothingOfWhatItHeld() throws IOException {
         for (var rules : List.of(rules(1, 3), VirtualIpRulesTest.rules(), rules(2, 2), rules(1, 2))) {
             var handle = hosts.read("h1", "nft --handle list table ip test | head -n 1");
             table(1).hold(rules);
@@ -154,12 +154,12 @@ class IdleConnectionsTest {
                 "h1",
                 "nft 'table ip test { set nodes { type ifname; }; chain asked { type filter hook input priority 0; }; }'");
         table(1).hold(rules(1, 2));
-        assertThat(hosts.ask("h9", "tcp", "192.0.2.2", 8080, 1)).containsExactly("task 192.0.2.9");
+        assertThat(hosts.query("h9", "tcp", "192.0.2.2", 8080, 1)).containsExactly("task 192.0.2.9");
     }
 
-    private static Conversation open(Way way) {
-        var connection = hosts.talk(way.client, "tcp", way.host, way.port);
-        assertThat(connection.say("stay")).matches("(task|socket) .*");
+    private static Conversation open(Way path) {
+        var connection = hosts.talk(path.client, "tcp", path.host, path.port);
+        assertThat(connection.send("stay")).matches("(task|socket) .*");
         return connection;
     }
 
@@ -167,12 +167,12 @@ class IdleConnectionsTest {
      * The response is sent after both hosts have dropped an unrelated connection that was half-closed later than this
      * one.
      */
-    private static void assertThatALateAnswerComes(Conversation connection) {
-        connection.say("shut");
+    private static void assertThatALateResponseArrives(Conversation connection) {
+        connection.send("shut");
         try (var control = hosts.talk("h2", "tcp", "192.0.2.1", 22)) {
-            assertThat(control.say("stay")).startsWith("other");
+            assertThat(control.send("stay")).startsWith("other");
             assertThat(NODES).allMatch(IdleConnectionsTest::knowsControl);
-            control.say("shut");
+            control.send("shut");
             Await.until(
                     "the unrelated connection has expired",
                     LIMIT,
@@ -180,10 +180,10 @@ class IdleConnectionsTest {
         }
         try (var task = hosts.talk("task", "tcp", "127.0.0.1", 80);
                 var socket = hosts.talk("h1", "tcp", "127.0.0.1", 8080)) {
-            task.say("release");
-            socket.say("release");
+            task.send("release");
+            socket.send("release");
         }
-        assertThat(connection.say("hear")).isEqualTo("late");
+        assertThat(connection.send("hear")).isEqualTo("late");
     }
 
     private static boolean knowsControl(String node) {

@@ -38,7 +38,7 @@ class InputRuleTest {
     }
 
     @Test
-    void itStaysBehindBansAndGetsBeforeWhatRefusesEverybody() {
+    void itStaysBehindBansAndGetsBeforeWhatRefusesAllClients() {
         try (var hosts = SimulatedHosts.of("host 1\n")) {
             var accept = new AcceptRules(List.of(hosts.program("h1", "iptables", "iptables")));
             assertThat(accept.hold()).as("without an engine").isFalse();
@@ -55,7 +55,7 @@ class InputRuleTest {
             assertThat(input(hosts)).containsExactly("-j bans", "-j wall", OURS);
 
             hosts.run("h1", "iptables -A wall -m conntrack --ctstate NEW -m comment --comment 'the rest' -j REJECT");
-            for (int look = 0; look < 2; look++) {
+            for (int check = 0; check < 2; check++) {
                 assertThat(accept.hold()).isTrue();
                 assertThat(input(hosts)).containsExactly("-j bans", OURS, "-j wall", OURS);
             }

@@ -101,8 +101,8 @@ class Ipv6TableTest {
                 Immutable.sorted(List.of(protocol + " . 8080")));
     }
 
-    private static List<String> ask(String from, String host, int port, int count) {
-        return hosts.ask(from, "tcp", host, port, count);
+    private static List<String> query(String from, String host, int port, int count) {
+        return hosts.query(from, "tcp", host, port, count);
     }
 
     @Test
@@ -121,30 +121,30 @@ class Ipv6TableTest {
                 idle.tasks(),
                 idle.held()));
 
-        assertThat(ask("client", SERVICE, 80, 1)).containsExactly("one fd00:5::4");
-        assertThat(ask("two", SERVICE, 80, 1)).containsExactly("refused");
+        assertThat(query("client", SERVICE, 80, 1)).containsExactly("one fd00:5::4");
+        assertThat(query("two", SERVICE, 80, 1)).containsExactly("refused");
     }
 
     @Test
-    void aServiceAddressLeadsToEachTaskInTurnAndRefusesWithoutAny() throws IOException {
+    void aServiceAddressRoutesToEachTaskInTurnAndRefusesWithoutAny() throws IOException {
         table.hold(rules("fd00:5::2", "fd00:5::3"));
-        assertThat(ask("client", SERVICE, 80, 4))
+        assertThat(query("client", SERVICE, 80, 4))
                 .containsExactlyInAnyOrder("one fd00:5::4", "two fd00:5::4", "one fd00:5::4", "two fd00:5::4");
         table.hold(rules());
-        assertThat(ask("client", SERVICE, 80, 1)).containsExactly("refused");
+        assertThat(query("client", SERVICE, 80, 1)).containsExactly("refused");
     }
 
     @Test
     void aTaskReachesItselfByItsServicesAddress() throws IOException {
         table.hold(rules("fd00:5::4"));
-        assertThat(ask("client", SERVICE, 80, 2)).allMatch(answer -> answer.startsWith("client "));
+        assertThat(query("client", SERVICE, 80, 2)).allMatch(response -> response.startsWith("client "));
     }
 
     @Test
-    void aPublishedPortLeadsToATaskThatSeesTheClient() throws IOException {
+    void aPublishedPortRoutesToATaskThatSeesTheClient() throws IOException {
         table.hold(rules("fd00:5::2"));
-        assertThat(ask("h2", "fd00:99::1", 8080, 2)).containsOnly("one fd00:99::2");
-        assertThat(ask("other", "fd00:99::1", 8080, 1)).containsExactly("one fd00:5::f1");
+        assertThat(query("h2", "fd00:99::1", 8080, 2)).containsOnly("one fd00:99::2");
+        assertThat(query("other", "fd00:99::1", 8080, 1)).containsExactly("one fd00:5::f1");
     }
 
     @Test
@@ -153,37 +153,37 @@ class Ipv6TableTest {
         var after = rulesFor("udp", "fd00:5::3");
         table.hold(before);
         try (var client = hosts.talk("h2", "udp", "fd00:99::1", 8080)) {
-            assertThat(client.say()).isEqualTo("one fd00:99::2");
+            assertThat(client.send()).isEqualTo("one fd00:99::2");
             table.hold(after);
-            assertThat(client.say()).as("the kernel still tracks the flow").isEqualTo("one fd00:99::2");
+            assertThat(client.send()).as("the kernel still tracks the flow").isEqualTo("one fd00:99::2");
 
             hosts.forget("h1", StaleConnections.between(before, after));
 
-            assertThat(client.say()).isEqualTo("two fd00:99::2");
+            assertThat(client.send()).isEqualTo("two fd00:99::2");
         }
     }
 
     @Test
-    void nobodyReachesAContainerFromAnotherNetworkOrFromOutside() throws IOException {
+    void nothingReachesAContainerFromAnotherNetworkOrFromOutside() throws IOException {
         table.hold(rules("fd00:5::2"));
-        assertThat(ask("client", "fd00:5::2", 80, 1)).containsExactly("one fd00:5::4");
-        assertThat(ask("other", "fd00:5::2", 80, 1)).containsExactly("timeout");
-        assertThat(ask("other", SERVICE, 80, 1)).containsExactly("refused");
-        assertThat(ask("h2", "fd00:5::2", 80, 1)).containsExactly("timeout");
+        assertThat(query("client", "fd00:5::2", 80, 1)).containsExactly("one fd00:5::4");
+        assertThat(query("other", "fd00:5::2", 80, 1)).containsExactly("timeout");
+        assertThat(query("other", SERVICE, 80, 1)).containsExactly("refused");
+        assertThat(query("h2", "fd00:5::2", 80, 1)).containsExactly("timeout");
     }
 
     @Test
-    void whoIsOnAnInternalNetworkReachesNoPublishedPort() throws IOException {
+    void aClientThatIsOnAnInternalNetworkReachesNoPublishedPort() throws IOException {
         table.hold(rules("fd00:5::2"));
         hosts.serve("h1", "held", 8080, "");
-        assertThat(ask("inner", "fd00:99::1", 8080, 1)).containsExactly("refused");
-        assertThat(ask("inner", "fd00:8::f1", 8080, 1)).containsExactly("refused");
-        assertThat(ask("inner", "fd00:5::2", 80, 1)).containsExactly("timeout");
+        assertThat(query("inner", "fd00:99::1", 8080, 1)).containsExactly("refused");
+        assertThat(query("inner", "fd00:8::f1", 8080, 1)).containsExactly("refused");
+        assertThat(query("inner", "fd00:5::2", 80, 1)).containsExactly("timeout");
     }
 
     /** This is the setup with ufw and an engine that has no IPv6 rules. */
     @Test
-    void aMachineThatForwardsNothingStillJoinsTheContainersOfANetwork() throws IOException {
+    void aHostThatForwardsNothingStillJoinsTheContainersOfANetwork() throws IOException {
         table.hold(rules("fd00:5::3"));
         var accept = new AcceptRules(List.of(hosts.program("h1", "ip6tables", "iptables")));
         hosts.run("h1", "ip6tables -P FORWARD DROP");
@@ -191,9 +191,9 @@ class Ipv6TableTest {
             assertThat(accept.holdForwarded()).isTrue();
             hosts.run("client", "ip -6 neigh flush dev eth0");
             hosts.run("two", "ip -6 neigh flush dev eth0");
-            assertThat(ask("client", "fd00:5::3", 80, 1)).containsExactly("two fd00:5::4");
-            assertThat(ask("client", SERVICE, 80, 1)).containsExactly("two fd00:5::4");
-            assertThat(ask("h2", "fd00:99::1", 8080, 1)).containsExactly("two fd00:99::2");
+            assertThat(query("client", "fd00:5::3", 80, 1)).containsExactly("two fd00:5::4");
+            assertThat(query("client", SERVICE, 80, 1)).containsExactly("two fd00:5::4");
+            assertThat(query("h2", "fd00:99::1", 8080, 1)).containsExactly("two fd00:99::2");
             accept.removeForwarded();
             assertThat(hosts.read("h1", "ip6tables -S FORWARD")).isEqualTo("-P FORWARD DROP");
         } finally {
@@ -202,10 +202,10 @@ class Ipv6TableTest {
     }
 
     @Test
-    void whatAContainerAsksOfTheWorldComesFromTheMachine() throws IOException {
+    void aContainersOutboundTrafficComesFromTheHost() throws IOException {
         table.hold(rules("fd00:5::2"));
         hosts.serve("h2", "world", 81, "::");
-        assertThat(ask("client", "fd00:99::2", 81, 1)).containsExactly("world fd00:99::1");
+        assertThat(query("client", "fd00:99::2", 81, 1)).containsExactly("world fd00:99::1");
     }
 
     @Test
@@ -232,10 +232,10 @@ class Ipv6TableTest {
     }
 
     @Test
-    void aTableThatSomebodyEmptiesIsFilledAgain() throws IOException {
+    void aTableThatAnotherProcessEmptiesIsFilledAgain() throws IOException {
         table.hold(rules("fd00:5::2"));
         hosts.run("h1", "nft flush table ip6 test");
-        assertThat(ask("client", SERVICE, 80, 1)).containsExactly("refused");
+        assertThat(query("client", SERVICE, 80, 1)).containsExactly("refused");
 
         Await.until("the rules are restored", Duration.ofSeconds(60), () -> {
             try {
@@ -243,7 +243,7 @@ class Ipv6TableTest {
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
-            return ask("client", SERVICE, 80, 1).equals(List.of("one fd00:5::4"));
+            return query("client", SERVICE, 80, 1).equals(List.of("one fd00:5::4"));
         });
     }
 
@@ -251,9 +251,9 @@ class Ipv6TableTest {
     void aTableThatIsGoneIsPutBackAndGoesWithTheLastNetwork() throws IOException {
         table.hold(rules("fd00:5::2"));
         hosts.run("h1", "nft delete table ip6 test");
-        assertThat(ask("client", SERVICE, 80, 1)).containsExactly("refused");
+        assertThat(query("client", SERVICE, 80, 1)).containsExactly("refused");
         table.check();
-        assertThat(ask("client", SERVICE, 80, 1)).containsExactly("one fd00:5::4");
+        assertThat(query("client", SERVICE, 80, 1)).containsExactly("one fd00:5::4");
         table.hold(Ipv6Rules.NONE);
         assertThat(hosts.read("h1", "nft list tables ip6")).doesNotContain("test");
     }

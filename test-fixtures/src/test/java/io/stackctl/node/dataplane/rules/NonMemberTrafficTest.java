@@ -81,7 +81,7 @@ class NonMemberTrafficTest {
     }
 
     @Test
-    void onlyNodesSpeakToTheTunnelsOfNodes() {
+    void onlyNodesTalkToTheTunnelsOfNodes() {
         assertThat(droppedOf("h9", "192.0.2.1", "", 9_000_000)).isEqualTo(1);
         assertThat(droppedOf("h2", "192.0.2.1", "", 9_000_000)).isZero();
     }
@@ -113,7 +113,7 @@ class NonMemberTrafficTest {
     }
 
     @Test
-    void aContainerSpeaksToNoNodesTunnels() {
+    void aContainerTalksToNoNodesTunnels() {
         assertThat(droppedOf("one", "10.5.0.241", "", 9_000_000)).isEqualTo(1);
         assertThat(droppedOf("one", "192.0.2.1", "", 9_000_000)).isEqualTo(1);
         assertThat(droppedOf("one", "192.0.2.2", "", 9_000_000)).isEqualTo(1);
@@ -135,11 +135,11 @@ class NonMemberTrafficTest {
     }
 
     @Test
-    void nobodyButANodeReachesATransitAddress() {
+    void nothingButANodeReachesATransitAddress() {
         hosts.run("h9", "ip route add 198.19.0.1/32 via 192.0.2.1");
         int before = dropped("guard");
-        assertThat(hosts.ask("h9", "tcp", "198.19.0.1", 8080, 1)).containsExactly("timeout");
-        assertThat(hosts.ask("one", "tcp", "198.19.0.1", 8080, 1)).containsExactly("timeout");
+        assertThat(hosts.query("h9", "tcp", "198.19.0.1", 8080, 1)).containsExactly("timeout");
+        assertThat(hosts.query("one", "tcp", "198.19.0.1", 8080, 1)).containsExactly("timeout");
         assertThat(dropped("guard")).isGreaterThan(before + 1);
     }
 
@@ -149,6 +149,6 @@ class NonMemberTrafficTest {
         hosts.run("h9", "ip address add 198.19.77.7/32 dev lo");
         hosts.run("h1", "ip route add 198.19.77.7/32 via 192.0.2.9");
         hosts.run("h9", "ip route add 192.0.2.1/32 dev eth0 src 198.19.77.7");
-        assertThat(hosts.ask("h9", "tcp", "192.0.2.1", 8080, 1)).containsExactly("one 198.19.77.7");
+        assertThat(hosts.query("h9", "tcp", "192.0.2.1", 8080, 1)).containsExactly("one 198.19.77.7");
     }
 }

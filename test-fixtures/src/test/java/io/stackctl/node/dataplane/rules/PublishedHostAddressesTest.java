@@ -11,19 +11,19 @@ import org.junit.jupiter.api.Test;
 @Tag("e2e")
 class PublishedHostAddressesTest {
     @Test
-    void theyAreTheMachinesOwnButForLoopbackAndOurBridges() {
+    void theyAreTheHostsOwnButForLoopbackAndOurBridges() {
         try (var hosts = SimulatedHosts.of("""
                 host 1
                 ip -n h1 address add 203.0.113.7/32 dev eth0
                 bridge 1 br-ours 10.5.0
                 bridge 1 docker0 172.17.0
                 """)) {
-            var asked = new PublishedHostAddresses(
+            var requested = new PublishedHostAddresses(
                     List.of(new BridgeRules("br-ours", address("10.5.0.241"), false, Table.empty())));
 
             hosts.inside(
                     "h1",
-                    () -> assertThat(asked.get())
+                    () -> assertThat(requested.get())
                             .containsExactlyInAnyOrder(
                                     address("192.0.2.1"), address("203.0.113.7"), address("172.17.0.241")));
         }

@@ -108,46 +108,46 @@ class PublishedPortsTest {
     }
 
     @Test
-    void everyTaskSeesTheClientsOwnAddressWhicheverHostIsAsked() {
+    void everyTaskSeesTheClientsOwnAddressWhicheverHostIsQueried() {
         assertThatAllServeAndSeeTheClient();
     }
 
     /** Otherwise the datagrams would be refused as soon as the daemon, which owns the socket, is down. */
     @Test
-    void datagramsThatWentToTheProxyGoToATaskOnceTheTableLeadsThere() throws IOException {
+    void datagramsThatWentToTheProxyGoToATaskOnceTheTableRoutesThere() throws IOException {
         var byProxy = withUdpPort(List.of());
         var byTable = withUdpPort(List.of(new Target(transit(2), 2000)));
         firewalls.get(2).hold(byProxy);
         hosts.serve("h3", "proxy", 8079, "");
         try (var client = hosts.talk("h9", "udp", "192.0.2.3", 8079)) {
-            assertThat(client.say()).startsWith("proxy");
+            assertThat(client.send()).startsWith("proxy");
             firewalls.get(2).hold(byTable);
-            assertThat(client.say()).as("the kernel still tracks the flow").startsWith("proxy");
+            assertThat(client.send()).as("the kernel still tracks the flow").startsWith("proxy");
 
             hosts.forget("h3", StaleConnections.leftWithProxy(byProxy, byTable, () -> List.of(address("192.0.2.3"))));
 
-            assertThat(client.say()).startsWith("three");
+            assertThat(client.send()).startsWith("three");
         }
         assertThat(StaleConnections.leftWithProxy(byTable, byTable, () -> List.of(address("192.0.2.3"))))
                 .isEmpty();
     }
 
     /** The third host's rules with one port. */
-    private static NodeRules withUdpPort(List<Target> asked) {
+    private static NodeRules withUdpPort(List<Target> requested) {
         var usual = rules(3);
         return new NodeRules(
-                usual.ways(),
+                usual.paths(),
                 usual.guests(),
                 usual.bridges(),
                 0,
-                List.of(new PortRules("udp", Optional.empty(), 8079, true, asked, 2001, List.of())),
+                List.of(new PortRules("udp", Optional.empty(), 8079, true, requested, 2001, List.of())),
                 usual.tasks());
     }
 
     private static void assertThatAllServeAndSeeTheClient() {
         for (int host = 1; host <= HOSTS; host++) {
             for (var protocol : List.of("tcp", "udp")) {
-                assertThat(hosts.ask("h9", protocol, "192.0.2." + host, 8080, 6))
+                assertThat(hosts.query("h9", protocol, "192.0.2." + host, 8080, 6))
                         .as("%s to host %d", protocol, host)
                         .containsExactlyInAnyOrder(
                                 "one 192.0.2.9",
@@ -188,31 +188,31 @@ class PublishedPortsTest {
         hold(1, List.of(new Target(transit(3), 2000)), List.of());
         hold(3, List.of(), List.of(new Target(transit(2), 2000)));
         for (var protocol : List.of("tcp", "udp")) {
-            assertThat(hosts.ask("h9", protocol, "192.0.2.1", 8080, 2))
+            assertThat(hosts.query("h9", protocol, "192.0.2.1", 8080, 2))
                     .as(protocol)
                     .containsOnly("three 192.0.2.9");
         }
     }
 
     @Test
-    void whatIsPassedOnIsRefusedAtOnceWhenNobodyHasATask() throws IOException {
+    void whatIsPassedOnIsRefusedAtOnceWhenNothingHasATask() throws IOException {
         hold(1, List.of(new Target(transit(3), 2000)), List.of());
         hold(3, List.of(), List.of());
-        assertThat(hosts.ask("h9", "tcp", "192.0.2.1", 8080, 1)).containsExactly("refused");
+        assertThat(hosts.query("h9", "tcp", "192.0.2.1", 8080, 1)).containsExactly("refused");
     }
 
-    private static void hold(int host, List<Target> asked, List<Target> passed) throws IOException {
+    private static void hold(int host, List<Target> requested, List<Target> passed) throws IOException {
         var known = rules(host);
         firewalls
                 .get(host - 1)
                 .hold(new NodeRules(
-                        known.ways(),
+                        known.paths(),
                         known.guests(),
                         known.bridges(),
                         known.resolver(),
                         Stream.of("tcp", "udp")
                                 .map(protocol ->
-                                        new PortRules(protocol, Optional.empty(), 8080, true, asked, 2000, passed))
+                                        new PortRules(protocol, Optional.empty(), 8080, true, requested, 2000, passed))
                                 .toList(),
                         known.tasks()));
     }
@@ -225,7 +225,7 @@ class PublishedPortsTest {
         firewalls
                 .get(1)
                 .hold(new NodeRules(
-                        known.ways(),
+                        known.paths(),
                         known.guests(),
                         known.bridges(),
                         known.resolver(),
@@ -235,7 +235,7 @@ class PublishedPortsTest {
                         known.tasks()));
         hosts.serve("h2", "socket", 8081, "198.19.0.2");
         for (var protocol : List.of("tcp", "udp")) {
-            assertThat(hosts.ask("h9", protocol, "192.0.2.3", 8080, 3))
+            assertThat(hosts.query("h9", protocol, "192.0.2.3", 8080, 3))
                     .as(protocol)
                     .containsExactlyInAnyOrder("one 192.0.2.9", "two 192.0.2.9", "socket 192.0.2.9");
         }
@@ -256,12 +256,13 @@ class PublishedPortsTest {
                 }'
                 """.formatted(BRIDGE));
         try {
-            assertThat(hosts.ask("h9", "tcp", "192.0.2.2", 8080, 3)).noneMatch(answer -> answer.startsWith("three"));
+            assertThat(hosts.query("h9", "tcp", "192.0.2.2", 8080, 3))
+                    .noneMatch(response -> response.startsWith("three"));
             var known = rules(2);
             firewalls
                     .get(1)
                     .hold(new NodeRules(
-                            known.ways(),
+                            known.paths(),
                             known.guests(),
                             known.bridges(),
                             known.resolver(),
@@ -282,26 +283,26 @@ class PublishedPortsTest {
         firewalls
                 .getFirst()
                 .hold(new NodeRules(
-                        known.ways(),
+                        known.paths(),
                         known.guests(),
                         List.of(new BridgeRules(bridge.name(), bridge.gateway(), true, bridge.services())),
                         known.resolver(),
                         known.ports(),
                         known.tasks()));
         hosts.run("h1", "busybox nc -ll -p 8080 -e /bin/echo socket > /dev/null 2>&1 &");
-        assertThat(hosts.ask("one", "tcp", "192.0.2.1", 8080, 2)).containsOnly("refused");
-        assertThat(hosts.ask("one", "tcp", "10.5.0.241", 8080, 2)).containsOnly("refused");
+        assertThat(hosts.query("one", "tcp", "192.0.2.1", 8080, 2)).containsOnly("refused");
+        assertThat(hosts.query("one", "tcp", "10.5.0.241", 8080, 2)).containsOnly("refused");
         // Its tasks can still publish ports.
-        assertThat(hosts.ask("h9", "tcp", "192.0.2.1", 8080, 3))
-                .allMatch(answer -> answer.matches("(one|two|three) .*"));
+        assertThat(hosts.query("h9", "tcp", "192.0.2.1", 8080, 3))
+                .allMatch(response -> response.matches("(one|two|three) .*"));
     }
 
     @Test
     void containersReachPublishedPortsOfEveryHost() {
         for (int host = 1; host <= HOSTS; host++) {
-            assertThat(hosts.ask("one", "tcp", "192.0.2." + host, 8080, 3))
+            assertThat(hosts.query("one", "tcp", "192.0.2." + host, 8080, 3))
                     .as("host %d", host)
-                    .allMatch(answer -> answer.matches("(one|two|three) .*"))
+                    .allMatch(response -> response.matches("(one|two|three) .*"))
                     .hasSize(3);
         }
     }
@@ -313,9 +314,9 @@ class PublishedPortsTest {
         hold(3, List.of(new Target(transit(2), 2000)), List.of());
 
         try (var first = hosts.talkFrom("h9", 20_000, "192.0.2.1", 8080)) {
-            assertThat(first.say()).isEqualTo("three 192.0.2.9");
+            assertThat(first.send()).isEqualTo("three 192.0.2.9");
             try (var second = hosts.talkFrom("h9", 20_000, "192.0.2.3", 8080)) {
-                assertThat(List.of(second.say(), first.say())).containsOnly("three 192.0.2.9");
+                assertThat(List.of(second.send(), first.send())).containsOnly("three 192.0.2.9");
             }
         }
     }

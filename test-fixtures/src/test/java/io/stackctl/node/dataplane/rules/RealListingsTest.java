@@ -54,7 +54,7 @@ class RealListingsTest {
             policy drop; udp dport { 4789, 26000-27000 } counter accept        | true  | false
             policy accept; meta l4proto udp th dport 4789 drop                 | true  | true
             """)
-    void anOperatorsInputChainIsJudged(String rules, boolean filters, boolean dropsOurs) throws IOException {
+    void anOperatorsInputChainIsValidated(String rules, boolean filters, boolean dropsOurs) throws IOException {
         load("table inet own { chain in { type filter hook input priority 0; %s; }; }".formatted(rules));
 
         var listing = IncomingFilter.rules(nft);
@@ -66,7 +66,7 @@ class RealListingsTest {
     }
 
     @Test
-    void rulesEnteredWithIptablesAreJudged() throws IOException {
+    void rulesEnteredWithIptablesAreEvaluated() throws IOException {
         var iptables = hosts.program("h1", "iptables-nft", "iptables");
         hosts.run("h1", "iptables-nft -A INPUT -m conntrack --ctstate INVALID -j DROP");
         assertThat(IncomingFilter.in(IncomingFilter.rules(nft), "ip")).isEmpty();

@@ -89,7 +89,7 @@ final class SimulatedHosts implements AutoCloseable {
      * Makes {@code count} new connections or UDP requests. Each result is the container's name and the client address
      * that it sees, or the error.
      */
-    List<String> ask(String where, String protocol, String host, int port, int count) {
+    List<String> query(String where, String protocol, String host, int port, int count) {
         return Commands.output(in(
                         where,
                         Commands.path("perl", "perl-base"),

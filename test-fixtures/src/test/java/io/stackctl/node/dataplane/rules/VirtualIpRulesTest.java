@@ -74,38 +74,38 @@ class VirtualIpRulesTest {
     @Test
     void connectionsGoToEachTaskInTurn() throws IOException {
         firewall.hold(rules(address("10.5.0.2"), address("10.5.0.3")));
-        assertThat(hosts.ask("client", "tcp", "10.5.0.100", 80, 4))
+        assertThat(hosts.query("client", "tcp", "10.5.0.100", 80, 4))
                 .containsExactlyInAnyOrder("one 10.5.0.4", "two 10.5.0.4", "one 10.5.0.4", "two 10.5.0.4");
-        assertThat(hosts.ask("client", "udp", "10.5.0.100", 80, 2))
+        assertThat(hosts.query("client", "udp", "10.5.0.100", 80, 2))
                 .containsExactlyInAnyOrder("one 10.5.0.4", "two 10.5.0.4");
     }
 
     @Test
     void aTaskReachesItselfByItsServicesAddress() throws IOException {
         firewall.hold(rules(address("10.5.0.4")));
-        assertThat(hosts.ask("client", "tcp", "10.5.0.100", 80, 2)).containsOnly("client 10.5.0.241");
+        assertThat(hosts.query("client", "tcp", "10.5.0.100", 80, 2)).containsOnly("client 10.5.0.241");
     }
 
     @Test
-    void aServiceThatNobodyServesRefusesAtOnce() throws IOException {
+    void aServiceThatNothingServesRefusesAtOnce() throws IOException {
         firewall.hold(rules());
-        assertThat(hosts.ask("client", "tcp", "10.5.0.100", 80, 1)).containsExactly("refused");
-        assertThat(hosts.ask("client", "udp", "10.5.0.100", 80, 1)).containsExactly("refused");
+        assertThat(hosts.query("client", "tcp", "10.5.0.100", 80, 1)).containsExactly("refused");
+        assertThat(hosts.query("client", "udp", "10.5.0.100", 80, 1)).containsExactly("refused");
     }
 
     @Test
     void startingTasksTakeConnectionsOfTheirPeersOnly() throws IOException {
         firewall.hold(rules());
         firewall.hold(startingFor("10.5.0.4"));
-        assertThat(hosts.ask("client", "tcp", "10.5.0.100", 80, 1)).containsExactly("one 10.5.0.4");
-        assertThat(hosts.ask("two", "tcp", "10.5.0.100", 80, 1)).containsExactly("refused");
+        assertThat(hosts.query("client", "tcp", "10.5.0.100", 80, 1)).containsExactly("one 10.5.0.4");
+        assertThat(hosts.query("two", "tcp", "10.5.0.100", 80, 1)).containsExactly("refused");
 
         firewall.hold(startingFor("10.5.0.3"));
-        assertThat(hosts.ask("client", "udp", "10.5.0.100", 80, 1)).containsExactly("refused");
-        assertThat(hosts.ask("two", "udp", "10.5.0.100", 80, 1)).containsExactly("one 10.5.0.3");
+        assertThat(hosts.query("client", "udp", "10.5.0.100", 80, 1)).containsExactly("refused");
+        assertThat(hosts.query("two", "udp", "10.5.0.100", 80, 1)).containsExactly("one 10.5.0.3");
 
         firewall.hold(rules());
-        assertThat(hosts.ask("two", "tcp", "10.5.0.100", 80, 1)).containsExactly("refused");
+        assertThat(hosts.query("two", "tcp", "10.5.0.100", 80, 1)).containsExactly("refused");
     }
 
     private static NodeRules startingFor(String peer) {
@@ -114,7 +114,7 @@ class VirtualIpRulesTest {
         var starting = bridge.starting()
                 .with(SERVICE, new StartingTasks<>(List.of(address(peer)), List.of(address("10.5.0.2"))));
         return new NodeRules(
-                idle.ways(),
+                idle.paths(),
                 idle.guests(),
                 List.of(new BridgeRules(
                         BRIDGE, bridge.gateway(), false, Optional.empty(), bridge.services(), starting)),
@@ -128,42 +128,42 @@ class VirtualIpRulesTest {
      * serving.
      */
     @Test
-    void aServiceThatNobodyServesHoldsItsPortAndRefusesAllOthers() throws IOException {
+    void aServiceThatNothingServesHoldsItsPortAndRefusesAllOthers() throws IOException {
         hosts.serve("h1", "socket", 8000, "");
         var port = new PortRules(
                 "tcp", Optional.empty(), 8000, true, List.of(), 2000, List.of(), List.of(new Target(SERVICE, 80)));
         for (boolean internal : new boolean[] {false, true}) {
             firewall.hold(rules(0, internal, List.of(port)));
-            assertThat(hosts.ask("client", "tcp", "10.5.0.100", 80, 1)).containsExactly("socket 10.5.0.4");
-            assertThat(hosts.ask("client", "tcp", "10.5.0.100", 81, 1)).containsExactly("refused");
-            assertThat(hosts.ask("client", "udp", "10.5.0.100", 80, 1)).containsExactly("refused");
-            assertThat(hosts.ask("client", "tcp", "10.5.0.241", 8000, 1))
+            assertThat(hosts.query("client", "tcp", "10.5.0.100", 80, 1)).containsExactly("socket 10.5.0.4");
+            assertThat(hosts.query("client", "tcp", "10.5.0.100", 81, 1)).containsExactly("refused");
+            assertThat(hosts.query("client", "udp", "10.5.0.100", 80, 1)).containsExactly("refused");
+            assertThat(hosts.query("client", "tcp", "10.5.0.241", 8000, 1))
                     .containsExactly(internal ? "refused" : "socket 10.5.0.4");
         }
         firewall.hold(rules(0, false, List.of(port), address("10.5.0.2")));
-        assertThat(hosts.ask("client", "tcp", "10.5.0.100", 80, 1)).containsExactly("one 10.5.0.4");
+        assertThat(hosts.query("client", "tcp", "10.5.0.100", 80, 1)).containsExactly("one 10.5.0.4");
     }
 
     /** A client that gets no response retries, and the daemon is back by then. */
     @Test
-    void aNameIsNotRefusedWhileNobodyListensForIt() throws IOException {
+    void aNameIsNotRefusedWhileNothingListensForIt() throws IOException {
         firewall.hold(rules(26_353));
-        assertThat(hosts.ask("client", "udp", "10.5.0.241", 53, 1)).containsExactly("silence");
-        assertThat(hosts.ask("client", "udp", "10.5.0.241", 54, 1)).containsExactly("refused");
+        assertThat(hosts.query("client", "udp", "10.5.0.241", 53, 1)).containsExactly("silence");
+        assertThat(hosts.query("client", "udp", "10.5.0.241", 54, 1)).containsExactly("refused");
     }
 
     @Test
     void aConnectionStaysWithItsTaskWhateverComesAfterIt() throws IOException {
         firewall.hold(rules(address("10.5.0.2")));
         try (var connection = hosts.talk("client", "tcp", "10.5.0.100", 80)) {
-            assertThat(connection.say()).isEqualTo("one 10.5.0.4");
+            assertThat(connection.send()).isEqualTo("one 10.5.0.4");
             firewall.hold(rules(address("10.5.0.3")));
-            assertThat(connection.say()).isEqualTo("one 10.5.0.4");
+            assertThat(connection.send()).isEqualTo("one 10.5.0.4");
             hosts.run("h1", "nft flush table ip test");
             awaitRestored("two 10.5.0.4");
-            assertThat(connection.say()).isEqualTo("one 10.5.0.4");
+            assertThat(connection.send()).isEqualTo("one 10.5.0.4");
         }
-        assertThat(hosts.ask("client", "tcp", "10.5.0.100", 80, 1)).containsExactly("two 10.5.0.4");
+        assertThat(hosts.query("client", "tcp", "10.5.0.100", 80, 1)).containsExactly("two 10.5.0.4");
     }
 
     @Test
@@ -172,47 +172,47 @@ class VirtualIpRulesTest {
         var after = rules(address("10.5.0.3"));
         firewall.hold(before);
         try (var client = hosts.talk("client", "udp", "10.5.0.100", 80)) {
-            assertThat(client.say()).isEqualTo("one 10.5.0.4");
+            assertThat(client.send()).isEqualTo("one 10.5.0.4");
             firewall.hold(after);
             hosts.forget("h1", StaleConnections.between(before, after));
-            assertThat(client.say()).isEqualTo("two 10.5.0.4");
+            assertThat(client.send()).isEqualTo("two 10.5.0.4");
         }
     }
 
     @Test
-    void whoIsConnectedToATaskThatIsGoneHearsIt() throws IOException {
+    void aClientThatIsConnectedToATaskThatIsGoneLearnsIt() throws IOException {
         firewall.hold(rules(address("10.5.0.2")));
         try (var connection = hosts.talk("client", "tcp", "10.5.0.100", 80)) {
-            assertThat(connection.say()).isEqualTo("one 10.5.0.4");
+            assertThat(connection.send()).isEqualTo("one 10.5.0.4");
             hosts.run("h1", "ip link set vone down");
             firewall.hold(rules(address("10.5.0.3")));
-            hosts.forget("h1", List.of(ConnectionSelector.answeredBy(InetAddress.ofLiteral("10.5.0.2"))));
-            assertThat(connection.say()).isEqualTo("ended");
+            hosts.forget("h1", List.of(ConnectionSelector.servedBy(InetAddress.ofLiteral("10.5.0.2"))));
+            assertThat(connection.send()).isEqualTo("ended");
         } finally {
             hosts.run("h1", "ip link set vone up");
         }
     }
 
     @Test
-    void whatSomebodyFlushedIsPutBack() throws IOException {
+    void whatAnotherProcessFlushedIsPutBack() throws IOException {
         firewall.hold(rules(address("10.5.0.2")));
         for (var flush : List.of("nft flush ruleset", "nft delete table ip test", "nft flush table ip test")) {
             hosts.run("h1", flush);
-            assertThat(hosts.ask("client", "tcp", "10.5.0.100", 80, 1))
+            assertThat(hosts.query("client", "tcp", "10.5.0.100", 80, 1))
                     .as(flush)
                     .containsExactly("refused");
             awaitRestored("one 10.5.0.4");
         }
     }
 
-    private static void awaitRestored(String answer) {
+    private static void awaitRestored(String response) {
         Await.until("the table is restored", Duration.ofSeconds(60), () -> {
             try {
                 firewall.check();
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
-            return hosts.ask("client", "tcp", "10.5.0.100", 80, 1).equals(List.of(answer));
+            return hosts.query("client", "tcp", "10.5.0.100", 80, 1).equals(List.of(response));
         });
     }
 

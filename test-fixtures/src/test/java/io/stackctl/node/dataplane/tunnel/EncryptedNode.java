@@ -65,22 +65,22 @@ final class EncryptedNode {
                             "address add " + TwoNodes.container(own) + "/24 dev " + bridge,
                             "link set " + bridge + " up"));
         }
-        var picture = nodes.picture(keys, List.of(nodes.network(NETWORK, Vxlan.FIRST, mtu, true)));
+        var nodeState = nodes.nodeState(keys, List.of(nodes.network(NETWORK, Vxlan.FIRST, mtu, true)));
         if (first) {
-            followWhileThePortIsTaken(tunnels, picture);
+            followWhileThePortIsTaken(tunnels, nodeState);
         }
-        tunnels.follow(picture);
+        tunnels.apply(nodeState);
         if (!first) {
             followWhilePeersAreRefused(
                     tunnels,
-                    nodes.picture(Map.of(), List.copyOf(picture.networks().values())));
-            tunnels.follow(picture);
+                    nodes.nodeState(Map.of(), List.copyOf(nodeState.networks().values())));
+            tunnels.apply(nodeState);
             if (tunnels.isStale()) {
                 throw new IllegalStateException("the peers were accepted, but the node is out of sync");
             }
         }
         System.out.println("node " + own + " follows with key " + key + ", the other answers: "
-                + tunnels.encryptedWay(TwoNodes.transit(other))
+                + tunnels.respondsEncrypted(TwoNodes.transit(other))
                         .map(Object::toString)
                         .orElse("unknown"));
     }
@@ -88,7 +88,7 @@ final class EncryptedNode {
     private static void followWhilePeersAreRefused(Tunnels tunnels, NodePicture otherPeers) throws IOException {
         var away = Files.move(WG, KEYS.resolve("wg"));
         try {
-            tunnels.follow(otherPeers);
+            tunnels.apply(otherPeers);
         } catch (IOException refused) {
             System.out.println("without wg: " + refused.getMessage());
         }
@@ -98,15 +98,15 @@ final class EncryptedNode {
         }
     }
 
-    private static void followWhileThePortIsTaken(Tunnels tunnels, NodePicture picture) throws SocketException {
+    private static void followWhileThePortIsTaken(Tunnels tunnels, NodePicture nodeState) throws SocketException {
         try (var _ = new DatagramSocket(ClusterSettings.WIREGUARD_PORT)) {
-            tunnels.follow(picture);
+            tunnels.apply(nodeState);
             throw new IllegalStateException("the port was in use, but no error was reported");
         } catch (SocketException unexpected) {
             throw unexpected;
-        } catch (IOException said) {
-            if (!String.valueOf(said.getMessage()).startsWith("cannot bind UDP port 4788")) {
-                throw new IllegalStateException("unexpected error for a port that is in use", said);
+        } catch (IOException output) {
+            if (!String.valueOf(output.getMessage()).startsWith("cannot bind UDP port 4788")) {
+                throw new IllegalStateException("unexpected error for a port that is in use", output);
             }
         }
     }

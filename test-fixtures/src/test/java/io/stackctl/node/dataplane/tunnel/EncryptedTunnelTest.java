@@ -17,14 +17,14 @@ import org.junit.jupiter.api.Test;
 @Tag("cluster")
 class EncryptedTunnelTest {
     @Test
-    void nobodyBetweenTwoNodesReadsWhatTheirContainersSay() {
+    void nothingBetweenTwoNodesReadsWhatTheirContainersSend() {
         Commands.path("wg", "wireguard-tools");
         Commands.path("tcpdump", "tcpdump");
         var command = new ArrayList<>(List.of("sh", "src/test/resources/tunnel/encrypted.sh"));
         command.addAll(Commands.java(EncryptedNode.class));
 
-        var said = EmulatedMachine.LINUX_6_1.run(command);
+        var output = EmulatedMachine.LINUX_6_1.run(command);
 
-        assertThat(said).contains("RESULT ok");
+        assertThat(output).contains("RESULT ok");
     }
 }

@@ -29,7 +29,7 @@ class KernelEntriesTest {
             .with(Ipv4Address.parse("10.0.0.4").orElseThrow(), "192.0.2.3");
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     private static HostProgram program(Namespaces host, String name) {
         var start = new ArrayList<>(host.entrance());
@@ -38,8 +38,8 @@ class KernelEntriesTest {
     }
 
     @Test
-    void whatTheKernelWasToldIsFoundThere() throws IOException {
-        try (var host = Namespaces.open(List.of(), DEVICES, folder.resolve("log"))) {
+    void whatTheKernelWasGivenIsFoundThere() throws IOException {
+        try (var host = Namespaces.open(List.of(), DEVICES, directory.resolve("log"))) {
             var ip = program(host, "ip");
             var fdb = program(host, "bridge");
             var entries = new ForwardingEntries(ip, fdb, "vx-1", true, Table.empty());
@@ -62,7 +62,7 @@ class KernelEntriesTest {
                 "bridge fdb replace 02:42:0a:00:00:03 dev vx-1 dst 192.0.2.9 self permanent"
             })
     void whatSomethingElseHasChangedIsMissed(String change) throws IOException {
-        try (var host = Namespaces.open(List.of(), DEVICES, folder.resolve("log"))) {
+        try (var host = Namespaces.open(List.of(), DEVICES, directory.resolve("log"))) {
             var ip = program(host, "ip");
             var fdb = program(host, "bridge");
             var entries = new ForwardingEntries(ip, fdb, "vx-1", true, Table.empty());

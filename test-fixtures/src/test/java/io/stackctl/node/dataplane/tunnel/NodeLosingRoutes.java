@@ -14,14 +14,15 @@ final class NodeLosingRoutes {
     public static void main(String[] removals) throws IOException {
         var ip = HostProgram.find("ip").orElseThrow();
         var fdb = HostProgram.find("bridge").orElseThrow();
-        var transit = new TwoNodes(1, 2).picture(Map.of(), List.of()).transit().orElseThrow();
+        var transit =
+                new TwoNodes(1, 2).nodeState(Map.of(), List.of()).transit().orElseThrow();
         var device = new TransitDevice(ip, fdb);
-        device.follow(transit, "node-1", () -> 1450);
+        device.apply(transit, "node-1", () -> 1450);
         var before = state(ip);
         for (var removal : removals) {
             ip.doAll(removal.lines().toList());
             boolean missed = !device.isWhole(transit, "node-1", KernelEntries.read(ip, fdb));
-            device.follow(transit, "node-1", () -> 1450);
+            device.apply(transit, "node-1", () -> 1450);
             boolean back = state(ip).equals(before) && device.isWhole(transit, "node-1", KernelEntries.read(ip, fdb));
             System.out.println(missed && back ? "back" : removal + " left " + state(ip));
         }

@@ -49,54 +49,54 @@ final class NodeWithRefusedEntries {
                         "link add " + Bridge.name(ENCRYPTED) + " type bridge",
                         "link add " + Bridge.name(PLAIN) + " type bridge"));
         var nodes = new TwoNodes(1, 2);
-        var picture = nodes.picture(
+        var nodeState = nodes.nodeState(
                 Map.of(),
                 List.of(
                         nodes.network(ENCRYPTED, Vxlan.FIRST, MTU, true),
                         nodes.network(PLAIN, Vxlan.FIRST + 1, MTU, false)));
         var loops = EventLoops.start(1);
         var network = new NodeNetwork(
-                new Tunnels(picture.node(), ""),
+                new Tunnels(nodeState.node(), ""),
                 Firewall.none(),
                 new ClientPathFile(Path.of("not-asked")),
                 new DnsServer(loops, DnsSettings.standard(Path.of("/etc/resolv.conf"))),
                 new IngressProxy(loops, IngressSettings.standard()),
                 _ -> Optional.empty(),
                 Executors.newSingleThreadScheduledExecutor());
-        follow("without its encrypted network", network, picture);
-        follow("a container that the kernel refuses", network, with(picture, REFUSED, TwoNodes.underlay(3)));
-        follow("without that container", network, picture);
-        var neighbours = HostProgram.find("ip").orElseThrow().list("neigh", "show", "nud", "permanent");
+        follow("without its encrypted network", network, nodeState);
+        follow("a container that the kernel refuses", network, with(nodeState, REFUSED, TwoNodes.underlay(3)));
+        follow("without that container", network, nodeState);
+        var neighbors = HostProgram.find("ip").orElseThrow().list("neigh", "show", "nud", "permanent");
         System.out.println(
-                "its neighbour entry is " + (neighbours.contains(TwoNodes.container(3) + " ") ? "left" : "gone"));
-        follow("a node that the kernel refuses", network, with(picture, TwoNodes.underlay(2), REFUSED));
-        follow("without that node", network, picture);
+                "its neighbour entry is " + (neighbors.contains(TwoNodes.container(3) + " ") ? "left" : "gone"));
+        follow("a node that the kernel refuses", network, with(nodeState, TwoNodes.underlay(2), REFUSED));
+        follow("without that node", network, nodeState);
         System.exit(0);
     }
 
     /** Adds a third container on the host at address {@code container}, and a third node at address {@code node}. */
-    private static NodePicture with(NodePicture picture, String container, String node) {
-        var endpoints = new TreeMap<NetworkId, Table<Ipv4Address, String>>(picture.endpoints());
+    private static NodePicture with(NodePicture nodeState, String container, String node) {
+        var endpoints = new TreeMap<NetworkId, Table<Ipv4Address, String>>(nodeState.endpoints());
         endpoints.computeIfPresent(PLAIN, (_, known) -> known.with(TwoNodes.container(3), container));
-        var ways = new TreeMap<>(picture.transit().orElseThrow().nodes());
-        ways.put(TwoNodes.transit(3), node);
-        var nodes = new TransitNodes(ways, Collections.emptySortedSet(), Immutable.emptyMap());
+        var paths = new TreeMap<>(nodeState.transit().orElseThrow().nodes());
+        paths.put(TwoNodes.transit(3), node);
+        var nodes = new TransitNodes(paths, Collections.emptySortedSet(), Immutable.emptyMap());
         return new NodePicture(
-                picture.revision().next(),
-                picture.node(),
-                picture.tasks(),
-                picture.networks(),
-                picture.zones(),
-                picture.frontends(),
+                nodeState.revision().next(),
+                nodeState.node(),
+                nodeState.tasks(),
+                nodeState.networks(),
+                nodeState.zones(),
+                nodeState.frontends(),
                 endpoints,
                 Optional.of(
                         new Transit(TwoNodes.transit(1), ClusterSettings.DATA_PATH_PORT, Transit.USUAL_PREFIX, nodes)),
-                picture.services());
+                nodeState.services());
     }
 
-    private static void follow(String name, NodeNetwork network, NodePicture picture) {
+    private static void follow(String name, NodeNetwork network, NodePicture nodeState) {
         try {
-            network.follow(picture);
+            network.apply(nodeState);
             System.out.println(name + ": follows");
         } catch (IOException failure) {
             System.out.println(name + ": does not follow");

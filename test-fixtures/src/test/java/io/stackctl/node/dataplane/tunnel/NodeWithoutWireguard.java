@@ -45,14 +45,14 @@ final class NodeWithoutWireguard {
                 "link add " + Bridge.name(ENCRYPTED) + " type bridge",
                 "link add " + Bridge.name(PLAIN) + " type bridge"));
         var nodes = new TwoNodes(1, 2);
-        var picture = nodes.picture(
+        var nodeState = nodes.nodeState(
                 Map.of(),
                 List.of(
                         nodes.network(ENCRYPTED, Vxlan.FIRST, MTU, true),
                         nodes.network(PLAIN, Vxlan.FIRST + 1, MTU, false)));
         var tunnels = new Tunnels(NODE, "");
-        attempt("kept", () -> tunnels.resume(picture));
-        attempt("told", () -> tunnels.follow(picture));
+        attempt("kept", () -> tunnels.resume(nodeState));
+        attempt("told", () -> tunnels.apply(nodeState));
         System.out.println(ip.run("", "neigh", "show", "nud", "permanent"));
         System.out.println(ip.run("", "address", "show", "dev", TransitDevice.NAME));
 

@@ -26,24 +26,24 @@ class TunnelsTest {
 
     @Test
     void anEncryptedNetworkThatCannotBeHadKeepsNoOtherFromBeingFollowed() {
-        var said = String.join("\n", inOwnNetwork(NodeWithoutWireguard.class));
+        var output = String.join("\n", inOwnNetwork(NodeWithoutWireguard.class));
 
-        assertThat(said)
+        assertThat(output)
                 .as("a saved address is not used until a manager confirms it")
                 .contains("kept: no interface has 172.31.0.1, this node's last known address")
                 .containsPattern("told: (WireGuard is not available on this node|another daemon on this host)");
-        assertThat(said).contains("10.50.0.2 dev vx-").contains("inet 198.19.0.1/16");
-        assertThat(said)
+        assertThat(output).contains("10.50.0.2 dev vx-").contains("inet 198.19.0.1/16");
+        assertThat(output)
                 .as("an interface that was removed together with another causes no warning")
                 .contains("left: []")
                 .doesNotContain("cannot remove the interface");
     }
 
     @Test
-    void aNodeDoesNotFollowWhatItsTunnelsRefuseButDoesWithoutOneThatCannotBeMade() {
-        var said = inOwnNetwork(NodeWithRefusedEntries.class);
+    void aNodeDoesNotConfirmWhatItsTunnelsRefuseButDoesWithoutOneThatCannotBeCreated() {
+        var output = inOwnNetwork(NodeWithRefusedEntries.class);
 
-        assertThat(said)
+        assertThat(output)
                 .containsSubsequence(
                         "without its encrypted network: follows",
                         "a container that the kernel refuses: does not follow",
@@ -66,8 +66,8 @@ class TunnelsTest {
     }
 
     @Test
-    void theWaysBackToOtherNodesAreRestoredWhicheverPartIsTaken() {
-        var said = inOwnNetwork(
+    void theReturnRoutesToOtherNodesAreRestoredWhicheverPartIsTaken() {
+        var output = inOwnNetwork(
                 NodeLosingRoutes.class,
                 "rule del pref 4153",
                 "rule del pref 4154",
@@ -75,6 +75,6 @@ class TunnelsTest {
                 "rule del pref 4153\nrule del pref 4154\nrule del pref 4155",
                 "route del default table " + (ConnectionMark.OURS + 2));
 
-        assertThat(said).containsExactly("back", "back", "back", "back", "back", "removed");
+        assertThat(output).containsExactly("back", "back", "back", "back", "back", "removed");
     }
 }

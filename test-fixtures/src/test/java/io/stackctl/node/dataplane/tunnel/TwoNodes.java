@@ -44,9 +44,9 @@ record TwoNodes(int own, int other) {
     }
 
     /** {@code keys} maps the nodes' transit addresses to their public keys. */
-    NodePicture picture(Map<Ipv4Address, String> keys, List<NetworkAssignment> shared) {
-        var ways = Map.of(transit(own), underlay(own), transit(other), underlay(other));
-        var nodes = new TransitNodes(Immutable.sorted(ways), Collections.emptySortedSet(), Immutable.sorted(keys));
+    NodePicture nodeState(Map<Ipv4Address, String> keys, List<NetworkAssignment> shared) {
+        var paths = Map.of(transit(own), underlay(own), transit(other), underlay(other));
+        var nodes = new TransitNodes(Immutable.sorted(paths), Collections.emptySortedSet(), Immutable.sorted(keys));
         var networks = new TreeMap<NetworkId, NetworkAssignment>();
         var endpoints = new TreeMap<NetworkId, Table<Ipv4Address, String>>();
         for (var network : shared) {

@@ -16,13 +16,13 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("e2e")
 class WireguardDeviceTest {
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     @Test
     void theInterfaceOfEncryptedPacketsHasNoAddressThatTheNodeHadBefore() throws IOException {
         var script =
                 "ip link add wg type bridge; ip address add 192.0.2.5/32 dev wg; ip address add 192.0.2.6/32 dev wg";
-        try (var host = Namespaces.open(List.of(), script, folder.resolve("log"))) {
+        try (var host = Namespaces.open(List.of(), script, directory.resolve("log"))) {
             var start = new ArrayList<>(host.entrance());
             start.add(Commands.path("ip", "iproute2"));
             var ip = HostProgram.of(start);

@@ -16,13 +16,13 @@ import java.util.SortedSet;
  * @param sweeps whether objects other than services and tasks may need changes
  * @param wakeAt the earliest time at which a sleeping service needs attention
  */
-record Agenda(List<ServiceId> awake, boolean sweeps, Optional<Instant> wakeAt) {
-    static Agenda everything(ClusterState state) {
-        return new Agenda(state.services().keys().toList(), true, Optional.empty());
+record TickWork(List<ServiceId> awake, boolean sweeps, Optional<Instant> wakeAt) {
+    static TickWork everything(ClusterState state) {
+        return new TickWork(state.services().keys().toList(), true, Optional.empty());
     }
 
     /** This agenda without the services of the given workloads. */
-    Agenda without(SortedSet<Workload> skipped, ClusterState state) {
+    TickWork without(SortedSet<Workload> skipped, ClusterState state) {
         if (skipped.isEmpty()) {
             return this;
         }
@@ -31,7 +31,7 @@ record Agenda(List<ServiceId> awake, boolean sweeps, Optional<Instant> wakeAt) {
                         .filter(workload -> skipped.contains(workload))
                         .isEmpty())
                 .toList();
-        return new Agenda(rest, sweeps, wakeAt);
+        return new TickWork(rest, sweeps, wakeAt);
     }
 
     boolean has(ServiceId service) {

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The transaction being built in one turn of the control loop, and the waiters to notify of its result. */
-final class Turn {
+final class LoopIteration {
     /** Receives the result of the turn. A null revision means that the result is unknown. */
     interface Waiter {
         void done(@Nullable Revision revision, String why);
@@ -24,13 +24,13 @@ final class Turn {
     private final ClusterState before;
     private final Instant now;
     private final List<Change> changes = new ArrayList<>();
-    private final List<RequestId> answers = new ArrayList<>();
+    private final List<RequestId> requestIds = new ArrayList<>();
     private final List<Waiter> waiters = new ArrayList<>();
     private final Set<String> reasons = new LinkedHashSet<>();
     private final List<Transaction.Origin> origins = new ArrayList<>();
     private ClusterState draft;
 
-    Turn(ClusterState before, Instant now) {
+    LoopIteration(ClusterState before, Instant now) {
         this.before = before;
         this.draft = before;
         this.now = now;
@@ -40,8 +40,8 @@ final class Turn {
         return draft;
     }
 
-    boolean answers(RequestId id) {
-        return answers.contains(id);
+    boolean hasResult(RequestId id) {
+        return requestIds.contains(id);
     }
 
     void add(String reason, List<Change> more) {
@@ -64,8 +64,8 @@ final class Turn {
         origins.add(origin);
     }
 
-    void answer(RequestId id) {
-        answers.add(id);
+    void recordResult(RequestId id) {
+        requestIds.add(id);
     }
 
     void whenDone(Waiter waiter) {
@@ -73,7 +73,7 @@ final class Turn {
     }
 
     boolean isEmpty() {
-        return changes.isEmpty() && answers.isEmpty();
+        return changes.isEmpty() && requestIds.isEmpty();
     }
 
     int size() {
@@ -81,18 +81,18 @@ final class Turn {
     }
 
     Transaction transaction() {
-        return new Transaction(before.revision(), now, String.join(", ", reasons), answers, changes, origins);
+        return new Transaction(before.revision(), now, String.join(", ", reasons), requestIds, changes, origins);
     }
 
     void applied(Revision revision) {
-        tell(waiter -> waiter.done(revision, ""));
+        forEachWaiter(waiter -> waiter.done(revision, ""));
     }
 
     void unknown(String why) {
-        tell(waiter -> waiter.done(null, why));
+        forEachWaiter(waiter -> waiter.done(null, why));
     }
 
-    private void tell(Consumer<Waiter> what) {
+    private void forEachWaiter(Consumer<Waiter> what) {
         waiters.forEach(what);
     }
 }

@@ -21,7 +21,7 @@ import java.util.TreeSet;
  * Tracks which addresses of a network are in use by live tasks, gateways and services. Computed from the state when a
  * tick first needs a network, and kept current during that tick.
  */
-final class AddressBook {
+final class AddressUsage {
     /**
      * The prefix length up to which a subnet counts as large, and the prefix lengths of a node's range in large and
      * small subnets.

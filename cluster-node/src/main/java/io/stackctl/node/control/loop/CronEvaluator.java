@@ -9,7 +9,7 @@ import java.time.ZoneId;
 import java.util.Optional;
 
 /** Evaluates crontab-style cron expressions in the time zones that Java supports. */
-public final class CronTimetable implements Timetable {
+public final class CronEvaluator implements Timetable {
     @Override
     public Optional<Instant> next(Schedule schedule, Instant after) {
         try {
@@ -26,8 +26,8 @@ public final class CronTimetable implements Timetable {
             var _ = CronExpression.parse(schedule.cron());
             var _ = ZoneId.of(schedule.zone());
             return Optional.empty();
-        } catch (IllegalArgumentException | DateTimeException wrong) {
-            return Optional.of("the schedule \"" + schedule.timetable() + "\" is invalid: " + wrong.getMessage());
+        } catch (IllegalArgumentException | DateTimeException invalid) {
+            return Optional.of("the schedule \"" + schedule.timetable() + "\" is invalid: " + invalid.getMessage());
         }
     }
 }

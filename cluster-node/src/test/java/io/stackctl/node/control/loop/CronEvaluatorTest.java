@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class CronTimetableTest {
+class CronEvaluatorTest {
     private static Schedule schedule(String cron, String zone) {
         return new Schedule(cron, zone, Overlap.SKIP, 3);
     }
@@ -28,7 +28,7 @@ class CronTimetableTest {
         "0 3 * * *, Europe/Berlin, 2026-10-25T00:00:00Z, 2026-10-25T02:00:00Z"
     })
     void theNextTimeIsAfterThatOneInTheZoneOfTheSchedule(String cron, String zone, Instant after, Instant next) {
-        assertThat(new CronTimetable().next(schedule(cron, zone), after)).contains(next);
+        assertThat(new CronEvaluator().next(schedule(cron, zone), after)).contains(next);
     }
 
     @ParameterizedTest
@@ -55,7 +55,7 @@ class CronTimetableTest {
     void crontabFormsAreAccepted(String cron, Instant next) {
         var monday = Instant.parse("2026-01-05T12:00:00Z");
 
-        assertThat(new CronTimetable().next(schedule(cron, "UTC"), monday)).contains(next);
+        assertThat(new CronEvaluator().next(schedule(cron, "UTC"), monday)).contains(next);
     }
 
     @ParameterizedTest
@@ -70,8 +70,8 @@ class CronTimetableTest {
             """)
     void aClockChangeNeitherSkipsNorRepeatsAFixedTime(
             String cron, String zone, Instant after, Instant first, Instant second) {
-        assertThat(new CronTimetable().next(schedule(cron, zone), after)).contains(first);
-        assertThat(new CronTimetable().next(schedule(cron, zone), first)).contains(second);
+        assertThat(new CronEvaluator().next(schedule(cron, zone), after)).contains(first);
+        assertThat(new CronEvaluator().next(schedule(cron, zone), first)).contains(second);
     }
 
     @ParameterizedTest
@@ -90,16 +90,16 @@ class CronTimetableTest {
             @often           | use @hourly
             """)
     void anErrorNamesTheField(String cron, String message) {
-        assertThat(CronTimetable.problem(schedule(cron, "UTC")).orElseThrow()).contains(message);
+        assertThat(CronEvaluator.problem(schedule(cron, "UTC")).orElseThrow()).contains(message);
     }
 
     @Test
-    void whatNobodyUnderstandsIsToldAndNeverRuns() {
-        assertThat(CronTimetable.problem(schedule("every night", "UTC"))).isPresent();
-        assertThat(CronTimetable.problem(schedule("0 3 * * *", "Europe/Berln"))).isPresent();
-        assertThat(CronTimetable.problem(schedule("0 3 * * *", "Europe/Berlin")))
+    void anUnknownCommandIsReportedAndNeverRuns() {
+        assertThat(CronEvaluator.problem(schedule("every night", "UTC"))).isPresent();
+        assertThat(CronEvaluator.problem(schedule("0 3 * * *", "Europe/Berln"))).isPresent();
+        assertThat(CronEvaluator.problem(schedule("0 3 * * *", "Europe/Berlin")))
                 .isEmpty();
-        assertThat(new CronTimetable().next(schedule("every night", "UTC"), Instant.EPOCH))
+        assertThat(new CronEvaluator().next(schedule("every night", "UTC"), Instant.EPOCH))
                 .isEmpty();
     }
 }

@@ -13,7 +13,7 @@ import java.util.TreeSet;
  * Finds the workloads that make a computation fail, by bisection. Each trial includes everything that has passed so far, so
  * the search also finds a failure that needs two workloads, and what remains has passed together.
  */
-public final class Culprits<E extends Exception> {
+public final class FailingWorkloads<E extends Exception> {
 
     /** Runs the computation without some workloads. */
     public interface Trial<E extends Exception> {
@@ -25,7 +25,7 @@ public final class Culprits<E extends Exception> {
     private final SortedMap<Workload, Bug> found = new TreeMap<>();
     private int trials;
 
-    private Culprits(Trial<E> trial, Collection<Workload> all) {
+    private FailingWorkloads(Trial<E> trial, Collection<Workload> all) {
         this.trial = trial;
         this.skipped = new TreeSet<>(all);
     }
@@ -37,7 +37,7 @@ public final class Culprits<E extends Exception> {
      */
     public static <E extends Exception> SortedMap<Workload, Bug> among(
             List<Workload> all, SortedSet<Workload> known, Activity activity, Trial<E> trial) throws E {
-        var search = new Culprits<>(trial, all);
+        var search = new FailingWorkloads<>(trial, all);
         var general = trial.without(search.skipped);
         if (general.isPresent()) {
             throw general.get().fatal(activity);
