@@ -43,6 +43,7 @@
     <junit.version>5.14.4</junit.version>
     <netty.version>4.2.18.Final</netty.version>
     <nimbus-jose-jwt.version>10.10</nimbus-jose-jwt.version>
+    <re2j.version>1.8</re2j.version>
     <nullaway.version>0.14.3</nullaway.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
@@ -93,6 +94,7 @@
       <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId><version>${snakeyaml-engine.version}</version></dependency>
       <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><version>${json-schema-validator.version}</version></dependency>
       <dependency><groupId>com.nimbusds</groupId><artifactId>nimbus-jose-jwt</artifactId><version>${nimbus-jose-jwt.version}</version></dependency>
+      <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId><version>${re2j.version}</version></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${picocli.version}</version></dependency>
       <dependency><groupId>org.webjars.npm</groupId><artifactId>preact</artifactId><version>${preact.version}</version></dependency>
       <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId><version>${commons-compress.version}</version></dependency>

@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.regex.Pattern;
 import java.util.zip.ZipFile;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Writes down under which terms a library comes. For {@code Sbom}. */
 final class Licences {
@@ -14,6 +15,17 @@ final class Licences {
             "(META-INF/)?(licenses?/)?[^/]*(LICEN[SC]E|NOTICE|COPYING)[^/]*(?<!\\.class)", Pattern.CASE_INSENSITIVE);
 
     private Licences() {}
+
+    /** RE2/J names the "Go License", which CycloneDX does not know to be BSD-3-Clause. */
+    static void identify(JsonNode components) {
+        var all = components.findValues("license");
+        var standard = all.stream().filter(licence -> licence.path("id").asString("").equals("BSD-3-Clause")).findFirst();
+        for (var licence : all) {
+            if (licence.path("name").asString("").equals("Go License") && standard.isPresent()) {
+                ((ObjectNode) licence).removeAll().setAll((ObjectNode) standard.get().deepCopy());
+            }
+        }
+    }
 
     /** Most jars carry no text: CycloneDX has the standard one of each licence that their makers name. */
     static void write(JsonNode component, Path jar, Path folder) throws IOException {

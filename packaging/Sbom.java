@@ -46,6 +46,7 @@ final class Sbom {
         var list = json.readTree(file);
         var absent = new HashSet<JsonNode>();
         var components = list.withArrayProperty("components");
+        Licences.identify(components);
         for (var component : components) {
             var name = jarName(component);
             var jar = tree.resolve("jars/lib/" + name + ".jar");

@@ -1,6 +1,6 @@
 package io.stackctl.node;
 
-import io.stackctl.node.member.NodeConfig;
+import io.stackctl.node.member.identity.NodeConfig;
 import io.stackctl.node.store.FatalExit;
 import io.stackctl.node.store.StoreException;
 import io.stackctl.node.supervision.HeapKeeper;

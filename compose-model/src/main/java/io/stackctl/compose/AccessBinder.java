@@ -1,11 +1,13 @@
 package io.stackctl.compose;
 
 import io.stackctl.compose.model.Access;
+import io.stackctl.option.NumberOption;
 import io.stackctl.spec.ContainerSpec.PullPolicy;
 import io.stackctl.spec.NodeAccess;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * Binds the keys that give a container access to its host. Unsupported values are dropped and reported as warnings
@@ -44,7 +46,16 @@ final class AccessBinder {
                 service.text("runtime"),
                 supportedValue(service, "network_mode"),
                 service.located("platform"),
-                pull(service.text("pull_policy").orElse("")));
+                pull(service.text("pull_policy").orElse("")),
+                numbers(service));
+    }
+
+    private static Map<String, Long> numbers(ValueReader service) {
+        var numbers = new TreeMap<String, Long>();
+        for (var option : NumberOption.values()) {
+            service.number(option.key()).ifPresent(value -> numbers.put(option.key(), value));
+        }
+        return numbers;
     }
 
     private static PullPolicy pull(String policy) {

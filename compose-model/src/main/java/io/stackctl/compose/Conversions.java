@@ -1,5 +1,6 @@
 package io.stackctl.compose;
 
+import io.stackctl.option.NumberOption;
 import io.stackctl.yaml.ScalarValue;
 import io.stackctl.yaml.Yaml;
 import io.stackctl.yaml.YamlPath;
@@ -7,13 +8,14 @@ import java.math.BigInteger;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Converts interpolated strings to numbers or booleans where the key requires it. The rule list is Docker's; {@link
  * Reading#OURS} also converts every other field whose schema allows a number or boolean but not a string.
  */
 final class Conversions {
-    private static final List<Rule> RULES = List.of(
+    private static final List<Rule> RULES = withOptions(
             new Rule("services.*.configs.*.mode", Kind.WHOLE),
             new Rule("services.*.secrets.*.mode", Kind.WHOLE),
             new Rule("services.*.healthcheck.retries", Kind.WHOLE),
@@ -25,7 +27,6 @@ final class Conversions {
             new Rule("services.*.deploy.rollback_config.max_failure_ratio", Kind.REAL),
             new Rule("services.*.deploy.restart_policy.max_attempts", Kind.WHOLE),
             new Rule("services.*.deploy.placement.max_replicas_per_node", Kind.WHOLE),
-            new Rule("services.*.oom_score_adj", Kind.WHOLE),
             new Rule("services.*.ports.*.target", Kind.WHOLE),
             new Rule("services.*.ports.*.published", Kind.WHOLE),
             new Rule("services.*.ulimits.*", Kind.WHOLE),
@@ -45,6 +46,14 @@ final class Conversions {
             new Rule("configs.*.external", Kind.BOOLEAN));
 
     private Conversions() {}
+
+    private static List<Rule> withOptions(Rule... rules) {
+        return Stream.concat(
+                        Stream.of(rules),
+                        Stream.of(NumberOption.values())
+                                .map(option -> new Rule("services.*." + option.key(), Kind.WHOLE)))
+                .toList();
+    }
 
     sealed interface Result {}
 

@@ -39,7 +39,6 @@ final class KeyEffects {
             entry("label_file", "write the labels under `labels`"),
             entry("links", SAME_NETWORK),
             entry("mac_address", "the MAC address is derived from the IP address that the cluster assigns"),
-            entry("mem_swappiness", "configure swappiness on the host"),
             entry("models", LOCAL_ONLY),
             entry("oom_kill_disable", "use `oom_score_adj`"),
             entry("post_start", "run the command in the image's entrypoint"),

@@ -3,9 +3,11 @@ package io.stackctl.compose;
 import static java.util.Map.entry;
 
 import io.stackctl.diagnostic.Code;
+import io.stackctl.option.NumberOption;
 import io.stackctl.yaml.ScalarValue;
 import io.stackctl.yaml.Yaml;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,7 +51,7 @@ final class ServiceForms {
             "ipv4_address", Forms::text,
             "ipv6_address", Forms::text));
 
-    private static final Map<String, Form> KEYS = Map.ofEntries(
+    private static final Map<String, Form> KEYS = withOptions(Map.ofEntries(
             entry("annotations", Forms::pairs),
             entry("attach", Forms::asIs),
             entry("blkio_config", Forms::asIs),
@@ -100,12 +102,10 @@ final class ServiceForms {
             entry("mac_address", Forms::text),
             entry("mem_limit", Forms::asIs),
             entry("mem_reservation", Forms::asIs),
-            entry("mem_swappiness", Forms::asIs),
             entry("models", Forms::asIs),
             entry("network_mode", Forms::text),
             entry("networks", ServiceForms::networks),
             entry("oom_kill_disable", Forms::asIs),
-            entry("oom_score_adj", ServiceForms::score),
             entry("pid", Forms::text),
             entry("pids_limit", Forms::asIs),
             entry("platform", Forms::text),
@@ -137,7 +137,7 @@ final class ServiceForms {
             entry("userns_mode", Forms::text),
             entry("uts", Forms::text),
             entry("volumes", Forms.list(MountForms::apply)),
-            entry("working_dir", Forms::text));
+            entry("working_dir", Forms::text)));
 
     private static final Map<String, Form> PROJECT_KEYS = ProjectForms.over(KEYS);
 
@@ -214,12 +214,31 @@ final class ServiceForms {
     private static final int OCTAL = 8;
 
     /** Docker's schema allows this key, but Docker drops it during conversion. */
-    private static Optional<Yaml> score(Yaml value, Context context) {
-        if (context.reading() != Reading.PEER) {
-            return Forms.number(value, context);
+    private static Map<String, Form> withOptions(Map<String, Form> keys) {
+        var all = new HashMap<>(keys);
+        for (var option : NumberOption.values()) {
+            all.put(option.key(), (value, context) -> number(option, value, context));
         }
-        context.warn(value.span(), Code.IGNORED_KEY, "`oom_score_adj` is not passed to the container", "it is ignored");
-        return Optional.empty();
+        return Map.copyOf(all);
+    }
+
+    private static Optional<Yaml> number(NumberOption option, Yaml value, Context context) {
+        var key = "`" + option.key() + "`";
+        if (context.reading() == Reading.PEER) {
+            context.warn(value.span(), Code.IGNORED_KEY, key + " is not passed to the container", "it is ignored");
+            return Optional.empty();
+        }
+        // The schema allows some of these numbers to be quoted.
+        var text = Forms.given(value);
+        boolean quoted = value instanceof Yaml.Scalar scalar && scalar.value() instanceof ScalarValue.Text;
+        if (quoted && !text.matches("-?[0-9]{1,18}")) {
+            return context.refuse(value.span(), Code.INVALID_NUMBER, key + " is not a number", "use an integer");
+        }
+        return Forms.number(quoted ? Yaml.Scalar.number(Long.parseLong(text), value.span()) : value, context)
+                .flatMap(number -> option.problem(Long.parseLong(Forms.given(number)))
+                        .map(problem -> context.refuse(
+                                value.span(), Code.INVALID_NUMBER, key + " is out of range", "it " + problem))
+                        .orElse(Optional.of(number)));
     }
 
     private static Optional<Yaml> test(Yaml value, Context context) {

@@ -11,6 +11,7 @@ import io.stackctl.compose.model.Located;
 import io.stackctl.compose.model.Security;
 import io.stackctl.compose.model.Service;
 import io.stackctl.diagnostic.Diagnostics;
+import io.stackctl.option.NumberOption;
 import io.stackctl.spec.ContainerSpec;
 import io.stackctl.spec.Defaults;
 import io.stackctl.spec.DeviceRequest;
@@ -41,7 +42,7 @@ final class ContainerConverter {
     }
 
     ContainerSpec convert(Service service) {
-        return new ContainerSpec(
+        var spec = new ContainerSpec(
                 image(service),
                 command(service.command(), service.hooks()),
                 naming(service),
@@ -56,6 +57,11 @@ final class ContainerConverter {
                 access(service.access(), service.deviceRequests()),
                 service.logging().map(logging -> new LogDriver(logging.driver().orElse(""), logging.options())),
                 service.access().pull());
+        for (var option : NumberOption.values()) {
+            var value = service.access().numbers().get(option.key());
+            spec = value == null ? spec : option.set(spec, value);
+        }
+        return spec;
     }
 
     private String image(Service service) {
@@ -150,6 +156,7 @@ final class ContainerConverter {
                 access.namespaces(),
                 access.cgroupParent(),
                 access.runtime(),
-                requests);
+                requests,
+                Optional.empty());
     }
 }

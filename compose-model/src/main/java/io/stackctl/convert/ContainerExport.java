@@ -2,6 +2,7 @@ package io.stackctl.convert;
 
 import io.stackctl.compose.GoDurations;
 import io.stackctl.compose.model.ImageReference;
+import io.stackctl.option.ContainerOption;
 import io.stackctl.spec.Command;
 import io.stackctl.spec.ContainerSpec;
 import io.stackctl.spec.Defaults;
@@ -68,15 +69,18 @@ final class ContainerExport {
         if (access.sharedMemoryBytes() != 0) {
             body.put("shm_size", Long.toString(access.sharedMemoryBytes()));
         }
-        access.namespaces().process().ifPresent(pid -> body.put("pid", pid));
-        access.namespaces().ipc().ifPresent(ipc -> body.put("ipc", ipc));
-        access.namespaces().user().ifPresent(user -> body.put("userns_mode", user));
-        access.cgroupParent().ifPresent(parent -> body.put("cgroup_parent", parent));
+
         JsonFields.texts(body, "device_cgroup_rules", access.deviceRules());
-        access.namespaces().cgroup().ifPresent(cgroup -> body.put("cgroup", cgroup));
-        access.namespaces().uts().ifPresent(uts -> body.put("uts", uts));
-        access.runtime().ifPresent(runtime -> body.put("runtime", runtime));
-        for (var key : List.of("device_cgroup_rules", "cgroup", "uts", "runtime")) {
+        for (var option : ContainerOption.all()) {
+            option.value(spec).ifPresent(value -> {
+                if (value instanceof Long number) {
+                    body.put(option.key(), number);
+                } else {
+                    body.put(option.key(), value.toString());
+                }
+            });
+        }
+        for (var key : List.of("device_cgroup_rules", "cgroup", "uts", "runtime", "mem_swappiness")) {
             if (body.has(key)) {
                 warn.accept("docker stack rejects the key `" + key + "`");
             }
@@ -261,7 +265,7 @@ final class ContainerExport {
         JsonFields.flag(body, "read_only", privileges.readOnlyRoot());
         JsonFields.flag(body, "privileged", privileges.privileged());
         JsonFields.texts(body, "security_opt", privileges.securityOptions());
-        privileges.oomScoreAdjustment().ifPresent(score -> body.put("oom_score_adj", score));
+
         privileges.isolation().ifPresent(isolation -> body.put("isolation", isolation));
     }
 

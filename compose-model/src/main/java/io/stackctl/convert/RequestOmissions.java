@@ -1,5 +1,6 @@
 package io.stackctl.convert;
 
+import io.stackctl.option.ContainerOption;
 import io.stackctl.spec.ContainerSpec;
 import io.stackctl.spec.Defaults;
 import io.stackctl.spec.ServiceSpec;
@@ -35,28 +36,31 @@ public final class RequestOmissions {
         var container = spec.container();
         var access = container.access();
         Map<String, Boolean> used = new TreeMap<>();
-        used.put("cgroup", access.namespaces().cgroup().isPresent());
-        used.put("cgroup_parent", access.cgroupParent().isPresent());
+
+        for (var option : ContainerOption.all()) {
+            used.put(
+                    option.key(),
+                    !option.inServiceSpec() && option.value(container).isPresent());
+        }
         used.put("depends_on", spec.dependencies().isPresent());
         used.put("device_cgroup_rules", !access.deviceRules().isEmpty());
         used.put("devices", !access.devices().isEmpty());
         used.put("domainname", container.naming().domain().isPresent());
-        used.put("ipc", access.namespaces().ipc().isPresent());
+
         used.put(
                 "ipv4_address",
                 spec.networks().stream().anyMatch(network -> network.address().isPresent()));
-        used.put("pid", access.namespaces().process().isPresent());
+
         used.put("post_start", !container.command().hooks().postStart().isEmpty());
         used.put("pre_start", !container.command().hooks().preStart().isEmpty());
         used.put("pre_stop", !container.command().hooks().preStop().isEmpty());
         used.put("resources.reservations.devices", !access.deviceRequests().isEmpty());
         used.put("privileged", container.privileges().privileged());
         used.put("pull_policy", container.pull() != ContainerSpec.PullPolicy.MISSING);
-        used.put("runtime", access.runtime().isPresent());
+
         used.put("security_opt", !container.privileges().securityOptions().isEmpty());
         used.put("shm_size", access.sharedMemoryBytes() != 0);
-        used.put("userns_mode", access.namespaces().user().isPresent());
-        used.put("uts", access.namespaces().uts().isPresent());
+
         used.put("x-drain", !spec.pace().drain().equals(Defaults.DRAIN));
         used.put("x-lease", spec.pace().lease().isPresent());
         used.put("x-park", spec.ports().stream().anyMatch(port -> port.park().isPresent()));

@@ -30,6 +30,17 @@ class SpecificationKeysTest {
     }
 
     @Test
+    void swappinessKeepsZeroAndIsCheckedForItsRange() {
+        assertThat(container("    mem_swappiness: 0\n").access().swappiness()).contains(0L);
+        assertThat(container("    mem_swappiness: \"60\"\n").access().swappiness())
+                .contains(60L);
+        assertThat(load("    mem_swappiness: low\n").diagnostics().hasErrors()).isTrue();
+        assertThat(load("    mem_swappiness: 101\n").diagnostics().errors())
+                .extracting(Diagnostic::code)
+                .containsExactly(Code.INVALID_NUMBER);
+    }
+
+    @Test
     void whenTheImageIsPulledReachesTheContainer() {
         assertThat(container("    pull_policy: always\n").pull()).isEqualTo(PullPolicy.ALWAYS);
         assertThat(container("    pull_policy: never\n").pull()).isEqualTo(PullPolicy.NEVER);

@@ -6,6 +6,10 @@ import io.stackctl.compose.ComposeLoader;
 import io.stackctl.compose.Environment;
 import io.stackctl.compose.MemoryFiles;
 import io.stackctl.compose.Reading;
+import io.stackctl.option.ContainerOption;
+import io.stackctl.option.NumberOption;
+import io.stackctl.plan.FieldChange;
+import io.stackctl.plan.SpecDiff;
 import io.stackctl.spec.ConfigSpec;
 import io.stackctl.spec.SecretSpec;
 import io.stackctl.spec.StackSpec;
@@ -13,6 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** A file that was exported means the stack that it was exported from. */
 class StackExportTest {
@@ -125,6 +131,27 @@ class StackExportTest {
                         networks:
                           default: {}
                         """);
+    }
+
+    static List<ContainerOption> options() {
+        return ContainerOption.all();
+    }
+
+    @ParameterizedTest
+    @MethodSource("options")
+    void everyOptionIsReadShownInPlansExportedAndSentOrReportedAsOmitted(ContainerOption option) {
+        var plain = "services:\n  web:\n    image: nginx\n";
+        var value = option instanceof NumberOption ? "10" : "host";
+        var stack = stack(plain + "    " + option.key() + ": " + value + "\n");
+        var service = stack.services().getFirst();
+
+        assertThat(option.value(service.container()).map(Object::toString)).contains(value);
+        assertThat(SpecDiff.between(stack(plain).services().getFirst(), service).fields())
+                .extracting(FieldChange::path)
+                .containsExactly(option.key());
+        assertThat(stack(StackExport.of(stack).file())).isEqualTo(stack);
+        assertThat(RequestOmissions.of(stack).toString().contains("omits " + option.key()))
+                .isNotEqualTo(option.inServiceSpec());
     }
 
     @Test

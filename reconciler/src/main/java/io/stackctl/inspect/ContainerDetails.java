@@ -2,7 +2,9 @@ package io.stackctl.inspect;
 
 import static io.stackctl.template.Shape.Struct.EMPTY;
 
+import io.stackctl.option.NumberOption;
 import io.stackctl.spec.Command;
+import io.stackctl.spec.ContainerSpec;
 import io.stackctl.spec.Defaults;
 import io.stackctl.spec.FileReference;
 import io.stackctl.spec.Healthcheck;
@@ -106,7 +108,6 @@ public final class ContainerDetails {
             .pairs("Sysctls", Privileges::sysctls)
             .texts("CapabilityAdd", Privileges::capabilitiesAdded)
             .texts("CapabilityDrop", Privileges::capabilitiesDropped)
-            .number("OomScoreAdj", privileges -> privileges.oomScoreAdjustment().orElse(0))
             .flag("Privileged", Privileges::privileged)
             .texts("SecurityOpt", Privileges::securityOptions)
             .objects("Ulimits", ULIMIT, Privileges::ulimits)
@@ -123,11 +124,24 @@ public final class ContainerDetails {
             .objects("Mounts", MOUNT, view -> view.container().mounts())
             .objects("Secrets", file("Secret"), view -> files(view.container().secrets(), view.known()::secret))
             .objects("Configs", file("Config"), view -> files(view.container().configs(), view.known()::config))
-            .inline(PRIVILEGES, view -> view.container().privileges());
+            .inline(PRIVILEGES, view -> view.container().privileges())
+            .inline(options(), SpecDetails.View::container);
 
     private record File(FileReference reference, Optional<String> id) {}
 
     private ContainerDetails() {}
+
+    private static JsonType<ContainerSpec> options() {
+        var type = new JsonType<ContainerSpec>();
+        for (var option : NumberOption.values()) {
+            if (option.inServiceSpec()) {
+                type = type.number(
+                        option.engineField(),
+                        container -> option.value(container).orElse(0L));
+            }
+        }
+        return type;
+    }
 
     public static String type(MountSpec mount) {
         return switch (mount) {

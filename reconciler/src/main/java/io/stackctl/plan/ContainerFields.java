@@ -1,5 +1,6 @@
 package io.stackctl.plan;
 
+import io.stackctl.option.ContainerOption;
 import io.stackctl.spec.Command;
 import io.stackctl.spec.ContainerSpec;
 import io.stackctl.spec.DeviceRequest;
@@ -33,6 +34,7 @@ final class ContainerFields {
         container.healthcheck().ifPresent(check -> healthcheck(fields, check));
         privileges(fields, container.privileges());
         access(fields, container.access());
+        ContainerOption.all().forEach(option -> fields.replacing(option.key(), option.value(container)));
         container
                 .logDriver()
                 .ifPresent(driver -> fields.replacing("logging.driver", driver.name())
@@ -149,7 +151,6 @@ final class ContainerFields {
                 .replacing("read_only", privileges.readOnlyRoot())
                 .replacing("privileged", privileges.privileged())
                 .replacing("security_opt", Fields.list(privileges.securityOptions()))
-                .replacing("oom_score_adj", privileges.oomScoreAdjustment())
                 .replacing("isolation", privileges.isolation());
         privileges
                 .ulimits()
@@ -163,13 +164,6 @@ final class ContainerFields {
         access.deviceRequests()
                 .forEach(request -> fields.replacing("resources.reservations.devices", deviceRequest(request)));
         fields.replacing("device_cgroup_rules", Fields.list(access.deviceRules()))
-                .replacing("shm_size", Fields.bytes(access.sharedMemoryBytes()))
-                .replacing("pid", access.namespaces().process())
-                .replacing("ipc", access.namespaces().ipc())
-                .replacing("userns_mode", access.namespaces().user())
-                .replacing("cgroup", access.namespaces().cgroup())
-                .replacing("uts", access.namespaces().uts())
-                .replacing("cgroup_parent", access.cgroupParent())
-                .replacing("runtime", access.runtime());
+                .replacing("shm_size", Fields.bytes(access.sharedMemoryBytes()));
     }
 }

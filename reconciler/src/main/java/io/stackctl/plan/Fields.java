@@ -1,6 +1,7 @@
 package io.stackctl.plan;
 
 import io.stackctl.spec.Decimals;
+import io.stackctl.text.ByteSizes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -97,17 +98,7 @@ final class Fields {
 
     /** Formats an exact size in the largest unit that divides it. Zero becomes an empty string. */
     static String bytes(long bytes) {
-        if (bytes == 0) {
-            return "";
-        }
-        var units = List.of("B", "KiB", "MiB", "GiB", "TiB");
-        long count = bytes;
-        int unit = 0;
-        while (count % 1024 == 0 && unit < units.size() - 1) {
-            count /= 1024;
-            unit++;
-        }
-        return count + units.get(unit);
+        return bytes == 0 ? "" : ByteSizes.exact(bytes);
     }
 
     static String cpus(long nano) {

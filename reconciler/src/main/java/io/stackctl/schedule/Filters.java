@@ -4,6 +4,7 @@ import io.stackctl.cluster.Node;
 import io.stackctl.spec.Placement;
 import io.stackctl.spec.Platform;
 import io.stackctl.spec.Resources;
+import io.stackctl.text.ByteSizes;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -110,8 +111,8 @@ final class Filters {
                     + " available)";
         }
         if (wanted.memoryBytes() > Math.max(0, load.memoryBytes())) {
-            return "insufficient memory (" + bytes(wanted.memoryBytes()) + " requested, " + bytes(load.memoryBytes())
-                    + " available)";
+            return "insufficient memory (" + ByteSizes.memory(wanted.memoryBytes()) + " requested, "
+                    + ByteSizes.memory(load.memoryBytes()) + " available)";
         }
         return wanted.generic().entrySet().stream()
                 .filter(entry -> entry.getValue() > load.generic(entry.getKey()))
@@ -123,12 +124,5 @@ final class Filters {
 
     private static String cpus(long nano) {
         return String.format(Locale.ROOT, "%.2f", Math.max(0, nano) / 1e9);
-    }
-
-    private static String bytes(long bytes) {
-        double mebibytes = Math.max(0, bytes) / (1024.0 * 1024);
-        return mebibytes >= 1024
-                ? String.format(Locale.ROOT, "%.1f GiB", mebibytes / 1024)
-                : String.format(Locale.ROOT, "%.0f MiB", mebibytes);
     }
 }

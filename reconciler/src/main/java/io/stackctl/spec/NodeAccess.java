@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param sharedMemoryBytes the size of {@code /dev/shm}; 0 for the engine's default
  * @param cgroupParent the parent of the container's cgroup
  * @param runtime the name of an OCI runtime configured in the engine
+ * @param swappiness how readily the kernel swaps the container's memory, from 0 to 100
  */
 public record NodeAccess(
         List<Device> devices,
@@ -20,7 +21,8 @@ public record NodeAccess(
         Namespaces namespaces,
         Optional<String> cgroupParent,
         Optional<String> runtime,
-        List<DeviceRequest> deviceRequests) {
+        List<DeviceRequest> deviceRequests,
+        Optional<Long> swappiness) {
     /**
      * A host device.
      *
@@ -53,6 +55,26 @@ public record NodeAccess(
         }
     }
 
+    /** Creates host access with the host's swappiness. */
+    public NodeAccess(
+            List<Device> devices,
+            List<String> deviceRules,
+            long sharedMemoryBytes,
+            Namespaces namespaces,
+            Optional<String> cgroupParent,
+            Optional<String> runtime,
+            List<DeviceRequest> deviceRequests) {
+        this(
+                devices,
+                deviceRules,
+                sharedMemoryBytes,
+                namespaces,
+                cgroupParent,
+                runtime,
+                deviceRequests,
+                Optional.empty());
+    }
+
     /** Creates host access without device requests. */
     public NodeAccess(
             List<Device> devices,
@@ -65,6 +87,19 @@ public record NodeAccess(
     }
 
     public NodeAccess with(Namespaces others) {
-        return new NodeAccess(devices, deviceRules, sharedMemoryBytes, others, cgroupParent, runtime, deviceRequests);
+        return new NodeAccess(
+                devices, deviceRules, sharedMemoryBytes, others, cgroupParent, runtime, deviceRequests, swappiness);
+    }
+
+    public NodeAccess withSwappiness(long other) {
+        return new NodeAccess(
+                devices,
+                deviceRules,
+                sharedMemoryBytes,
+                namespaces,
+                cgroupParent,
+                runtime,
+                deviceRequests,
+                Optional.of(other));
     }
 }

@@ -56,4 +56,17 @@ public record Privileges(
                 oomScoreAdjustment,
                 isolation);
     }
+
+    public Privileges withOomScoreAdjustment(int other) {
+        return new Privileges(
+                capabilitiesAdded,
+                capabilitiesDropped,
+                sysctls,
+                ulimits,
+                readOnlyRoot,
+                privileged,
+                securityOptions,
+                Optional.of(other),
+                isolation);
+    }
 }

@@ -1,5 +1,6 @@
 package io.stackctl.spec;
 
+import io.stackctl.text.ImageName;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -55,7 +56,8 @@ public final class StoredReference {
     /** Returns the name as {@code docker image ls} shows it: with a tag, and without Docker Hub's prefixes. */
     public static String normalize(String name) {
         var brief = name.replaceFirst("^(?:(?:index\\.)?docker\\.io/)?(?:library/(?=[^/]+$))?", "");
-        return brief.lastIndexOf(':') > brief.lastIndexOf('/') ? brief : brief + ":latest";
+        var parts = ImageName.parse(brief);
+        return parts.tag().isPresent() || parts.digest().isPresent() ? brief : brief + ":latest";
     }
 
     /** Returns the name under which a node's engine knows an image. Engines resolve only digests that a registry assigned. */

@@ -1,9 +1,9 @@
 package io.stackctl.cli;
 
-import io.stackctl.cli.command.Branch;
-import io.stackctl.cli.command.CommandContext;
-import io.stackctl.cli.command.ProjectCommand;
-import io.stackctl.cli.command.SpecCustomizer;
+import io.stackctl.cli.framework.Branch;
+import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.ProjectCommand;
+import io.stackctl.cli.framework.SpecCustomizer;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;

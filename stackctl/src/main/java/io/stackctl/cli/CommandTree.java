@@ -1,10 +1,10 @@
 package io.stackctl.cli;
 
-import io.stackctl.cli.command.Branch;
-import io.stackctl.cli.command.CommandContext;
-import io.stackctl.cli.command.HelpOption;
-import io.stackctl.cli.command.ProjectCommand;
-import io.stackctl.cli.command.SpecCustomizer;
+import io.stackctl.cli.framework.Branch;
+import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.HelpOption;
+import io.stackctl.cli.framework.ProjectCommand;
+import io.stackctl.cli.framework.SpecCustomizer;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

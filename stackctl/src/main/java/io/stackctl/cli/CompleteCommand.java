@@ -1,9 +1,9 @@
 package io.stackctl.cli;
 
-import io.stackctl.cli.command.CommandContext;
-import io.stackctl.cli.command.ExitCode;
 import io.stackctl.cli.completion.ClusterNames;
 import io.stackctl.cli.completion.Completion;
+import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.ExitCode;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

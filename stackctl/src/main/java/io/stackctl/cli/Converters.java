@@ -1,11 +1,11 @@
 package io.stackctl.cli;
 
-import io.stackctl.cli.command.ColorChoice;
-import io.stackctl.cli.command.OutputChoice;
-import io.stackctl.cli.command.ProgressChoice;
+import io.stackctl.cli.commands.stack.DiffCommand;
+import io.stackctl.cli.commands.system.InspectCommand;
 import io.stackctl.cli.completion.CompletionCommand;
-import io.stackctl.cli.stack.DiffCommand;
-import io.stackctl.cli.system.InspectCommand;
+import io.stackctl.cli.framework.ColorChoice;
+import io.stackctl.cli.framework.OutputChoice;
+import io.stackctl.cli.framework.ProgressChoice;
 import io.stackctl.cli.usage.TopCommand;
 import io.stackctl.cluster.CanarySize;
 import io.stackctl.cluster.Node;

@@ -1,12 +1,12 @@
 package io.stackctl.cli;
 
-import io.stackctl.cli.command.CommandContext;
-import io.stackctl.cli.command.CommandException;
-import io.stackctl.cli.command.ExitCode;
-import io.stackctl.cli.command.GlobalOptions;
-import io.stackctl.cli.command.Terminal;
-import io.stackctl.cli.dashboard.DashboardServer;
-import io.stackctl.cli.dashboard.DashboardServer.CommandLines;
+import io.stackctl.cli.commands.dashboard.DashboardServer;
+import io.stackctl.cli.commands.dashboard.DashboardServer.CommandLines;
+import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.CommandException;
+import io.stackctl.cli.framework.ExitCode;
+import io.stackctl.cli.framework.GlobalOptions;
+import io.stackctl.cli.framework.Terminal;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,8 +1,8 @@
 package io.stackctl.cli;
 
-import io.stackctl.cli.client.ClusterException;
-import io.stackctl.cli.command.CommandException;
-import io.stackctl.cli.command.ExitCode;
+import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.framework.CommandException;
+import io.stackctl.cli.framework.ExitCode;
 import io.stackctl.cli.listing.FilterException;
 import io.stackctl.template.TemplateException;
 

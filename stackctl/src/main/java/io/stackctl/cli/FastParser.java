@@ -1,7 +1,7 @@
 package io.stackctl.cli;
 
 import io.stackctl.cli.CommandIndexEntry.Part;
-import io.stackctl.cli.command.CommandContext;
+import io.stackctl.cli.framework.CommandContext;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package io.stackctl.cli;
 
-import io.stackctl.cli.command.CommandContext;
-import io.stackctl.cli.command.CommandException;
-import io.stackctl.cli.command.ExitCode;
-import io.stackctl.cli.command.Help;
+import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.CommandException;
+import io.stackctl.cli.framework.ExitCode;
+import io.stackctl.cli.framework.Help;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;

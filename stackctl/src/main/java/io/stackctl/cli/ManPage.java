@@ -1,6 +1,6 @@
 package io.stackctl.cli;
 
-import io.stackctl.cli.command.HelpText;
+import io.stackctl.cli.framework.HelpText;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

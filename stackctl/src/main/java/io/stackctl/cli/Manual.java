@@ -1,9 +1,9 @@
 package io.stackctl.cli;
 
-import io.stackctl.cli.command.Branch;
-import io.stackctl.cli.command.CommandContext;
-import io.stackctl.cli.command.Help;
-import io.stackctl.cli.command.TerminalWidth;
+import io.stackctl.cli.framework.Branch;
+import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.Help;
+import io.stackctl.cli.framework.TerminalWidth;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,12 +1,12 @@
 package io.stackctl.cli;
 
-import io.stackctl.cli.client.ClusterException;
-import io.stackctl.cli.command.CommandContext;
-import io.stackctl.cli.command.CommandException;
-import io.stackctl.cli.command.ExitCode;
-import io.stackctl.cli.command.Help;
-import io.stackctl.cli.command.ProjectCommand;
-import io.stackctl.cli.command.TemplateOutput;
+import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.CommandException;
+import io.stackctl.cli.framework.ExitCode;
+import io.stackctl.cli.framework.Help;
+import io.stackctl.cli.framework.ProjectCommand;
+import io.stackctl.cli.framework.TemplateOutput;
 import io.stackctl.wire.Build;
 import java.io.IOException;
 import java.io.OutputStreamWriter;

@@ -1,7 +1,7 @@
 package io.stackctl.cli;
 
-import io.stackctl.cli.command.CommandContext;
-import io.stackctl.cli.command.ExitCode;
+import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

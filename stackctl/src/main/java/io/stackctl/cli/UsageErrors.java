@@ -1,7 +1,7 @@
 package io.stackctl.cli;
 
-import io.stackctl.cli.command.HelpText;
-import io.stackctl.cli.command.ProjectCommand;
+import io.stackctl.cli.framework.HelpText;
+import io.stackctl.cli.framework.ProjectCommand;
 import io.stackctl.diagnostic.Suggestion;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.stackctl.cli;
 
-import io.stackctl.cli.command.Branch;
-import io.stackctl.cli.command.CommandCategory;
-import io.stackctl.cli.command.CommandContext;
-import io.stackctl.cli.command.HelpText;
 import io.stackctl.cli.flags.Flag;
 import io.stackctl.cli.flags.ServiceFlags;
+import io.stackctl.cli.framework.Branch;
+import io.stackctl.cli.framework.CommandCategory;
+import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.HelpText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -2,9 +2,9 @@ package io.stackctl.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stackctl.cli.command.Branch;
-import io.stackctl.cli.command.CommandContext;
-import io.stackctl.cli.command.UserEnvironment;
+import io.stackctl.cli.framework.Branch;
+import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.UserEnvironment;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

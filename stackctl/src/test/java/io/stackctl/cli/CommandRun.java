@@ -1,10 +1,10 @@
 package io.stackctl.cli;
 
 import io.stackctl.cli.client.ClusterClient;
-import io.stackctl.cli.client.ClusterException;
-import io.stackctl.cli.command.CommandContext;
-import io.stackctl.cli.command.GlobalOptions;
-import io.stackctl.cli.command.Terminal;
+import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.GlobalOptions;
+import io.stackctl.cli.framework.Terminal;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;

@@ -2,7 +2,7 @@ package io.stackctl.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stackctl.cli.client.DaemonHint;
+import io.stackctl.cli.client.connection.DaemonHint;
 import org.junit.jupiter.api.Test;
 
 class DoctorCommandTest {

@@ -1,6 +1,6 @@
 package io.stackctl.cli;
 
-import io.stackctl.cli.client.ServiceState;
+import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.ServiceId;

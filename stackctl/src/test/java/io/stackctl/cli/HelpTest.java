@@ -2,9 +2,9 @@ package io.stackctl.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stackctl.cli.command.CommandContext;
-import io.stackctl.cli.command.Help;
-import io.stackctl.cli.command.HelpText;
+import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.Help;
+import io.stackctl.cli.framework.HelpText;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -1,7 +1,7 @@
 package io.stackctl.cli;
 
-import io.stackctl.cli.client.ServiceState;
-import io.stackctl.cli.client.StackStatus;
+import io.stackctl.cli.client.state.ServiceState;
+import io.stackctl.cli.client.state.StackStatus;
 import io.stackctl.cluster.Attempts;
 import io.stackctl.cluster.Birth;
 import io.stackctl.cluster.Desired;

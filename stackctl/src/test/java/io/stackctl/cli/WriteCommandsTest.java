@@ -6,7 +6,7 @@ import static io.stackctl.cli.Samples.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.stackctl.cli.client.StackStatus;
+import io.stackctl.cli.client.state.StackStatus;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Revision;

@@ -47,6 +47,8 @@ class DirectionTest {
                         "io.stackctl.node.agent..",
                         "io.stackctl.node.control..",
                         "io.stackctl.node.engineapi.calls..",
+                        "io.stackctl.node.image..",
+                        "io.stackctl.node.volume..",
                         "io.stackctl.node.member..",
                         "io.stackctl.node.io..",
                         "io.stackctl.node.store..",
@@ -81,6 +83,25 @@ class DirectionTest {
                 .mayOnlyBeAccessedByLayers("views and plans", "reconcile")
                 .whereLayer("cluster")
                 .mayOnlyBeAccessedByLayers("schedule", "views and plans", "reconcile")
+                .check(Modules.CLASSES);
+    }
+
+    @Test
+    void agentsAndManagersAreSiblings() {
+        String[] agent = {"io.stackctl.node.agent..", "io.stackctl.node.*.agent.."};
+        String[] manager = {"io.stackctl.node.control..", "io.stackctl.node.*.manager.."};
+        forbid(agent, manager);
+        forbid(manager, agent);
+    }
+
+    @Test
+    void onlyTheEntryPointKnowsTheCommands() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackages("io.stackctl.cli", "io.stackctl.cli.commands..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("io.stackctl.cli.commands..")
                 .check(Modules.CLASSES);
     }
 

@@ -20,6 +20,8 @@ final class Modules {
         "io.stackctl.release..",
         "io.stackctl.volume..",
         "io.stackctl.storage..",
+        "io.stackctl.option..",
+        "io.stackctl.text..",
         "io.stackctl.problem..",
         "io.stackctl.plan..",
         "io.stackctl.policy..",

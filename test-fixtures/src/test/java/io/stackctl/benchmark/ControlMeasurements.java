@@ -1,8 +1,8 @@
 package io.stackctl.benchmark;
 
 import io.stackctl.cli.client.ClusterClient;
-import io.stackctl.cli.client.HostAddress;
 import io.stackctl.cli.client.SwarmClient;
+import io.stackctl.cli.client.connection.HostAddress;
 import io.stackctl.fixtures.Await;
 import java.nio.file.Path;
 import java.time.Duration;

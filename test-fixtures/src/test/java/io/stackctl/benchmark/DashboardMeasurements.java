@@ -1,9 +1,9 @@
 package io.stackctl.benchmark;
 
 import io.stackctl.cli.client.ClusterClient;
-import io.stackctl.cli.client.ClusterException;
-import io.stackctl.cli.client.HostAddress;
-import io.stackctl.cli.dashboard.DashboardServer;
+import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.client.connection.HostAddress;
+import io.stackctl.cli.commands.dashboard.DashboardServer;
 import io.stackctl.fixtures.Await;
 import java.io.IOException;
 import java.net.URI;

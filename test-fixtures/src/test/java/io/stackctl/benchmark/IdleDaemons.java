@@ -3,7 +3,7 @@ package io.stackctl.benchmark;
 import io.stackctl.e2e.IdleRuntime;
 import io.stackctl.fixtures.Await;
 import io.stackctl.node.NodeDaemon;
-import io.stackctl.node.member.NodeConfig;
+import io.stackctl.node.member.identity.NodeConfig;
 import io.stackctl.node.store.FatalExit;
 import io.stackctl.node.store.StoreException;
 import io.stackctl.node.supervision.HeapKeeper;

@@ -4,7 +4,7 @@ import io.stackctl.cluster.DataPath;
 import io.stackctl.cluster.Node;
 import io.stackctl.fixtures.Await;
 import io.stackctl.node.io.EventLoops;
-import io.stackctl.node.member.KnownManagers;
+import io.stackctl.node.member.peer.KnownManagers;
 import io.stackctl.node.store.LogFormat;
 import io.stackctl.node.trust.Dialer;
 import io.stackctl.node.trust.JoinClient;

@@ -7,10 +7,9 @@ import io.stackctl.cluster.Status;
 import io.stackctl.node.agent.link.GrpcManagerLink;
 import io.stackctl.node.agent.link.ManagerLink;
 import io.stackctl.node.agent.link.ManagerLink.LinkBroken;
-import io.stackctl.node.agent.thread.RetryBackoff;
 import io.stackctl.node.limits.AgentLimits;
 import io.stackctl.node.limits.Limits;
-import io.stackctl.node.member.KnownManagers;
+import io.stackctl.node.member.peer.KnownManagers;
 import io.stackctl.wire.FieldFormats;
 import io.stackctl.wire.NodeCodec;
 import io.stackctl.wire.StatusCodec;
@@ -24,6 +23,7 @@ import io.stackctl.wire.proto.NodeDescriptionMessage;
 import io.stackctl.wire.proto.Reports;
 import io.stackctl.wire.proto.TaskAssignmentMessage;
 import io.stackctl.wire.proto.TaskReport;
+import io.stackctl.wire.retry.Backoff;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -89,7 +89,7 @@ final class SimulatedNode implements AutoCloseable {
     }
 
     private void run() {
-        var pauses = new RetryBackoff(AgentLimits.RECONNECT_FIRST, AgentLimits.RECONNECT_LONGEST);
+        var pauses = new Backoff(AgentLimits.RECONNECT_FIRST, AgentLimits.RECONNECT_LONGEST);
         var link = new GrpcManagerLink(managers);
         try {
             while (!frozen) {
@@ -117,7 +117,7 @@ final class SimulatedNode implements AutoCloseable {
         }
     }
 
-    private void serve(ManagerLink.Session session, RetryBackoff pauses) throws LinkBroken, InterruptedException {
+    private void serve(ManagerLink.Session session, Backoff pauses) throws LinkBroken, InterruptedException {
         var hello = Hello.newBuilder()
                 .setNodeId(id.value())
                 .setIncarnation(1)

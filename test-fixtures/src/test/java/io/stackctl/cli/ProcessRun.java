@@ -1,9 +1,9 @@
 package io.stackctl.cli;
 
 import io.stackctl.cli.client.ClusterClient;
-import io.stackctl.cli.command.CommandContext;
-import io.stackctl.cli.command.GlobalOptions;
-import io.stackctl.cli.command.Terminal;
+import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.GlobalOptions;
+import io.stackctl.cli.framework.Terminal;
 import io.stackctl.node.agent.ProcessCluster;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;

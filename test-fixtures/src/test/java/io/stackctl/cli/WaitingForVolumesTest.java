@@ -3,8 +3,8 @@ package io.stackctl.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cli.client.ClusterClient;
-import io.stackctl.cli.doctor.Finding;
-import io.stackctl.cli.doctor.VolumeChecks;
+import io.stackctl.cli.commands.doctor.Finding;
+import io.stackctl.cli.commands.doctor.VolumeChecks;
 import io.stackctl.node.agent.ProcessCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -121,7 +121,7 @@ class ClusterMaintenanceTest {
         }
     }
 
-    /** Two nodes then join to replace the lost ones, as described in docs/recovery.md. */
+    /** Two nodes then join to replace the lost ones, as described in docs/backups.md. */
     @Test
     void aClusterThatLostTwoOfThreeManagersContinuesWithOneAndIsMadeWholeAgain() {
         var survivor = cluster.member(3);

@@ -139,6 +139,25 @@ class ClusterVolumeTransferTest {
                 () -> !Files.exists(volume.resolve("stackctl-staging")));
     }
 
+    @Test
+    void theLeaderRelaysTheDataIfTheNodesCannotConnect() throws Exception {
+        deploy("relay");
+        var leader = cluster.leader();
+        var target = cluster.managersBut(leader).getFirst();
+        target.host()
+                .run("nft 'add table ip block; add chain ip block in { type filter hook input priority -10; };"
+                        + " add rule ip block in ip saddr %s tcp dport 2377 drop'"
+                                .formatted(source.host().address()));
+        try {
+            var moved = leader.run("volume", "move", "relay_data", target.name());
+            assertThat(moved.code()).as(moved.all()).isZero();
+            assertThat(moved.all()).contains("Sending relay_data through the leader, because the nodes cannot connect");
+        } finally {
+            target.host().run("nft delete table ip block");
+        }
+        assertInUseOn(target, "relay");
+    }
+
     /** Starts a move, causes the fault while a part of the data is written, and returns what the client printed. */
     private String interrupt(Member requested, Member target, Consumer<Process> fault) throws Exception {
         var partial = data(target, "faults_data").resolveSibling("stackctl-staging");
@@ -196,7 +215,9 @@ class ClusterVolumeTransferTest {
         refused(manager.run("volume", "move", "care_data", target.name()), "container foreign");
         docker(source, "rm", "-f", "foreign");
 
-        manager.good("volume", "move", "care_data", target.name());
+        var moved = manager.run("volume", "move", "care_data", target.name());
+        assertThat(moved.code()).as(moved.all()).isZero();
+        assertThat(moved.all()).contains("Copying care_data").doesNotContain("through the leader");
         assertInUseOn(target, "care");
         assertThat(manager.good(
                                 "volume",

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** Tests the procedures in docs/recovery.md for losing the quorum or all managers. */
+/** Tests the procedures in docs/backups.md for losing the quorum or all managers. */
 @Tag("cluster")
 @Isolated("five nodes need the whole host")
 class DisasterTest {

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stackctl.cli.CliRun;
 import io.stackctl.cli.client.ClusterClient;
-import io.stackctl.cli.client.ClusterException;
-import io.stackctl.cli.client.HostAddress;
 import io.stackctl.cli.client.ImageClient;
+import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.client.connection.HostAddress;
 import io.stackctl.fixtures.Await;
 import io.stackctl.spec.StoredReference;
 import io.stackctl.wire.ImageConfig;

@@ -1,6 +1,6 @@
 package io.stackctl.node;
 
-import io.stackctl.node.control.containment.Activity;
+import io.stackctl.node.metrics.Activity;
 import io.stackctl.node.metrics.ManagerMetricsSnapshot;
 import java.util.Map;
 

@@ -21,9 +21,9 @@ import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.Trust;
 import io.stackctl.fixtures.node.MemoryStore;
 import io.stackctl.node.control.ControlPlane;
-import io.stackctl.node.control.api.ImageDigests;
 import io.stackctl.node.control.leader.Peers;
 import io.stackctl.node.control.request.InitializeCluster;
+import io.stackctl.node.image.manager.ImageDigests;
 import io.stackctl.node.io.EventLoops;
 import io.stackctl.node.store.Peer;
 import io.stackctl.node.store.transport.PeerChannels;
@@ -37,6 +37,7 @@ import io.stackctl.node.trust.NodePort;
 import io.stackctl.node.trust.Operator;
 import io.stackctl.node.trust.PeerAddress;
 import io.stackctl.node.trust.SigningRequest;
+import io.stackctl.node.volume.agent.VolumeReceiver;
 import io.stackctl.spec.Subnet;
 import io.stackctl.wire.NodeCodec;
 import io.stackctl.wire.proto.AgentsGrpc;
@@ -57,6 +58,7 @@ import io.stackctl.wire.proto.RenewalsGrpc;
 import io.stackctl.wire.proto.TokenExchangeGrpc;
 import io.stackctl.wire.proto.TrustRulesGrpc;
 import io.stackctl.wire.proto.UpdateNodeRequest;
+import io.stackctl.wire.proto.VolumeDataGrpc;
 import io.stackctl.wire.proto.VolumesGrpc;
 import io.stackctl.wire.proto.WatchStackRequest;
 import io.stackctl.wire.proto.WebhooksGrpc;
@@ -111,6 +113,7 @@ class RpcAuthorizationTest {
         DAEMON,
         IMAGE_SOURCE,
         IMAGE_REPLICAS,
+        VOLUME_DATA,
         RAFT;
 
         ServiceDescriptor descriptor() {
@@ -131,6 +134,7 @@ class RpcAuthorizationTest {
                 case IMAGE_REPLICAS -> ImageReplicasGrpc.getServiceDescriptor();
                 case EVENTS -> EventsGrpc.getServiceDescriptor();
                 case DAEMON -> DaemonGrpc.getServiceDescriptor();
+                case VOLUME_DATA -> VolumeDataGrpc.getServiceDescriptor();
                 case RAFT -> RaftGrpc.getServiceDescriptor();
             };
         }
@@ -214,6 +218,7 @@ class RpcAuthorizationTest {
                 manager::state,
                 InstantSource.system());
         manager.serve(port);
+        port.serve(new VolumeReceiver(), Access.NODE_CERTIFICATE);
         port.serve(new DaemonGrpc.DaemonImplBase() {}, Access.OPERATOR);
         address = new PeerAddress("127.0.0.1", port.port());
         dialAll(own);
@@ -406,11 +411,11 @@ class RpcAuthorizationTest {
                             TRUST_RULES,
                             WEBHOOKS,
                             DAEMON -> identity == Identity.CLIENT ? Response.LET_IN : Response.WAS_REVOKED;
-                    case RENEWALS, AGENTS, IMAGE_SOURCE, IMAGE_REPLICAS, RAFT -> Response.NOT_A_NODE;
+                    case RENEWALS, AGENTS, IMAGE_SOURCE, IMAGE_REPLICAS, VOLUME_DATA, RAFT -> Response.NOT_A_NODE;
                 };
             case WORKER, DEMOTED ->
                 switch (service) {
-                    case JOINING, TOKENS, RENEWALS, AGENTS, IMAGE_SOURCE -> Response.LET_IN;
+                    case JOINING, TOKENS, RENEWALS, AGENTS, IMAGE_SOURCE, VOLUME_DATA -> Response.LET_IN;
                     case CONTROL,
                             OPERATIONS,
                             PROBES,
@@ -426,6 +431,8 @@ class RpcAuthorizationTest {
                 };
             case REMOVED ->
                 switch (service) {
+                    // The service itself accepts only the node that the leader has named.
+                    case VOLUME_DATA -> Response.LET_IN;
                     case RENEWALS,
                             AGENTS,
                             IMAGE_SOURCE,

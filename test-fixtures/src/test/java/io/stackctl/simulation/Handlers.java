@@ -10,7 +10,7 @@ import io.stackctl.node.control.loop.Request;
 import io.stackctl.node.control.request.ContentRequests;
 import io.stackctl.node.control.request.ServiceRequests;
 import io.stackctl.node.control.request.StackRequests;
-import io.stackctl.node.control.volume.VolumeDiscovery;
+import io.stackctl.node.volume.manager.VolumeDiscovery;
 import io.stackctl.plan.Planned;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.volume.VolumeAdoption;

@@ -1,6 +1,6 @@
 package io.stackctl.simulation;
 
-import io.stackctl.cli.client.StackStatus;
+import io.stackctl.cli.client.state.StackStatus;
 import io.stackctl.cluster.Attempts;
 import io.stackctl.cluster.Birth;
 import io.stackctl.cluster.Change;

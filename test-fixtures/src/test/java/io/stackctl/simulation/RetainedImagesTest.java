@@ -3,8 +3,8 @@ package io.stackctl.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.fixtures.SpecBuilder;
-import io.stackctl.node.control.image.RetainedImages;
-import io.stackctl.node.docker.image.ImageUsers;
+import io.stackctl.node.image.engine.ImageUsers;
+import io.stackctl.node.image.manager.RetainedImages;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package io.stackctl.simulation;
 
-import io.stackctl.cli.client.StackStatus;
 import io.stackctl.cli.client.StatusReader;
+import io.stackctl.cli.client.state.StackStatus;
 import io.stackctl.cli.progress.Expectation;
 import io.stackctl.cli.progress.StackView;
 import io.stackctl.cli.progress.Verdict;

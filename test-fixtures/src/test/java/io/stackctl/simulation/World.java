@@ -1,6 +1,6 @@
 package io.stackctl.simulation;
 
-import io.stackctl.cli.client.StackStatus;
+import io.stackctl.cli.client.state.StackStatus;
 import io.stackctl.cluster.Applied;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterSettings;

@@ -6,27 +6,29 @@ import io.stackctl.cluster.NodeCondition;
 import io.stackctl.cluster.Revision;
 import io.stackctl.node.agent.condition.ClockCheck;
 import io.stackctl.node.agent.condition.ConditionMonitor;
-import io.stackctl.node.agent.image.DownloadedFiles;
-import io.stackctl.node.agent.image.ImageCleanup;
-import io.stackctl.node.agent.image.LoadedImages;
 import io.stackctl.node.agent.link.ManagerLink;
 import io.stackctl.node.agent.link.ManagerLink.LinkBroken;
 import io.stackctl.node.agent.probe.ConnectivityProber;
 import io.stackctl.node.agent.probe.HostProber;
 import io.stackctl.node.agent.probe.PendingProbeResults;
-import io.stackctl.node.agent.probe.ProbeLimits;
 import io.stackctl.node.agent.task.Reporter;
-import io.stackctl.node.agent.thread.RetryBackoff;
 import io.stackctl.node.agent.thread.WakeSignal;
 import io.stackctl.node.docker.ContainerRuntime;
 import io.stackctl.node.docker.Owner;
 import io.stackctl.node.docker.RuntimeFailure;
-import io.stackctl.node.image.BlobStore;
+import io.stackctl.node.image.agent.DownloadedFiles;
+import io.stackctl.node.image.agent.ImageCleanup;
+import io.stackctl.node.image.agent.LoadedImages;
+import io.stackctl.node.image.store.BlobStore;
 import io.stackctl.node.io.DiskUsage;
 import io.stackctl.node.limits.AgentLimits;
 import io.stackctl.node.limits.Limits;
 import io.stackctl.node.metrics.DurationHistogram;
+import io.stackctl.node.probe.ProbeLimits;
+import io.stackctl.node.volume.agent.DirectTransfers;
+import io.stackctl.node.volume.agent.VolumeCommands;
 import io.stackctl.view.Transit;
+import io.stackctl.wire.retry.Backoff;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -175,6 +177,11 @@ public final class Agent implements AutoCloseable {
         onRemoved = callback;
     }
 
+    /** Lets the node exchange volume data with other nodes without the leader. */
+    public void transferVolumesWith(DirectTransfers transfers) {
+        clients.volumes().transferWith(transfers);
+    }
+
     /** The checks whose results the agent reports. Add checks before {@link #start}. */
     public ConditionMonitor conditions() {
         return conditions;
@@ -253,7 +260,7 @@ public final class Agent implements AutoCloseable {
     }
 
     private void keepSession() {
-        var pauses = new RetryBackoff(AgentLimits.RECONNECT_FIRST, AgentLimits.RECONNECT_LONGEST);
+        var pauses = new Backoff(AgentLimits.RECONNECT_FIRST, AgentLimits.RECONNECT_LONGEST);
         try {
             while (!closed) {
                 var problem = session(pauses);
@@ -271,7 +278,7 @@ public final class Agent implements AutoCloseable {
     }
 
     /** Runs one session until it ends, and returns the reason. */
-    private String session(RetryBackoff pauses) throws InterruptedException {
+    private String session(Backoff pauses) throws InterruptedException {
         try (var open = link.open()) {
             var session = new AgentSession(
                     settings.owner(),

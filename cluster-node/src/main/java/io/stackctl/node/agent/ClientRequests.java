@@ -1,5 +1,6 @@
 package io.stackctl.node.agent;
 
+import io.stackctl.node.volume.agent.VolumeCommands;
 import io.stackctl.wire.proto.ManagerMessage;
 
 /** Dispatches the log, exec and volume requests that managers forward to this node for their clients. */

@@ -1,8 +1,8 @@
 package io.stackctl.node.agent;
 
-import io.stackctl.node.dataplane.rules.FirewallFaults;
 import io.stackctl.node.docker.StandaloneAttachment;
 import io.stackctl.node.docker.TaskInterface;
+import io.stackctl.node.probe.FirewallFaults;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.PortSpec;
 import io.stackctl.view.NodePicture;

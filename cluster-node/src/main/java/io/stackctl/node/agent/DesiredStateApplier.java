@@ -4,7 +4,6 @@ import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.Status;
 import io.stackctl.cluster.TaskKey;
 import io.stackctl.node.agent.task.Reporter;
-import io.stackctl.node.agent.thread.RetryBackoff;
 import io.stackctl.node.agent.thread.Threads;
 import io.stackctl.node.agent.thread.WakeSignal;
 import io.stackctl.node.docker.RuntimeFailure;
@@ -13,6 +12,7 @@ import io.stackctl.node.limits.Limits;
 import io.stackctl.node.metrics.DurationHistogram;
 import io.stackctl.view.NodePicture;
 import io.stackctl.view.Transit;
+import io.stackctl.wire.retry.Backoff;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -112,7 +112,7 @@ final class DesiredStateApplier implements AutoCloseable {
 
     private void run() {
         var applied = Optional.<PendingState>empty();
-        var pauses = new RetryBackoff(Limits.ENGINE_RETRY_FIRST, Limits.ENGINE_RETRY_LONGEST);
+        var pauses = new Backoff(Limits.ENGINE_RETRY_FIRST, Limits.ENGINE_RETRY_LONGEST);
         var wait = IDLE;
         try {
             while (true) {
@@ -190,7 +190,7 @@ final class DesiredStateApplier implements AutoCloseable {
      * Returns false if a retry is needed. Failing to create a bridge does not delay confirming the revision, because no
      * container can be on that bridge yet. Its DNS server starts once the bridge exists.
      */
-    private boolean serve(PendingState pending, RetryBackoff pauses, CompletableFuture<Boolean> keeping)
+    private boolean serve(PendingState pending, Backoff pauses, CompletableFuture<Boolean> keeping)
             throws InterruptedException {
         var nodeState = pending.nodeState();
         var problem = Optional.<String>empty();

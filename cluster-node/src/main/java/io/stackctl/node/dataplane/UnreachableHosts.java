@@ -1,7 +1,7 @@
 package io.stackctl.node.dataplane;
 
-import io.stackctl.node.agent.probe.ProbeLimits;
 import io.stackctl.node.dataplane.tunnel.Inet;
+import io.stackctl.node.probe.ProbeLimits;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.Ipv6Address;

@@ -5,6 +5,7 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Revision;
 import io.stackctl.node.control.ControlPlane;
 import io.stackctl.node.control.request.UnlockKeys;
+import io.stackctl.node.member.identity.MemberLimits;
 import io.stackctl.node.store.DataKeys;
 import io.stackctl.node.store.RaftStore;
 import io.stackctl.node.store.UnlockKey;

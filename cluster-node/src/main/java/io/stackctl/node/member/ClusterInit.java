@@ -16,6 +16,12 @@ import io.stackctl.node.dataplane.routes.HostRoutes;
 import io.stackctl.node.docker.ContainerRuntime;
 import io.stackctl.node.docker.Owner;
 import io.stackctl.node.docker.network.HostNetworkScanner;
+import io.stackctl.node.member.host.EngineStatus;
+import io.stackctl.node.member.host.Host;
+import io.stackctl.node.member.host.HostAddresses;
+import io.stackctl.node.member.identity.NodeConfig;
+import io.stackctl.node.member.identity.NodeIdentity;
+import io.stackctl.node.member.peer.NodeEndpoint;
 import io.stackctl.node.store.StoreException;
 import io.stackctl.node.store.UnlockKey;
 import io.stackctl.node.trust.Authority;
@@ -222,7 +228,7 @@ public final class ClusterInit {
         return prefix;
     }
 
-    static Node.Availability availability(String word) throws StatusException {
+    public static Node.Availability availability(String word) throws StatusException {
         return switch (word.toLowerCase(Locale.ROOT)) {
             case "", "active" -> Node.Availability.ACTIVE;
             case "pause" -> Node.Availability.PAUSE;
@@ -231,7 +237,7 @@ public final class ClusterInit {
         };
     }
 
-    static StatusException invalid(String sentence) {
+    public static StatusException invalid(String sentence) {
         return Status.INVALID_ARGUMENT.withDescription(sentence).asException();
     }
 }

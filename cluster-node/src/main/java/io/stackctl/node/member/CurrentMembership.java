@@ -7,6 +7,9 @@ import io.stackctl.node.agent.LockedLeases;
 import io.stackctl.node.docker.ContainerRuntime;
 import io.stackctl.node.docker.Owner;
 import io.stackctl.node.io.EventLoops;
+import io.stackctl.node.member.identity.MemberLimits;
+import io.stackctl.node.member.identity.NodeConfig;
+import io.stackctl.node.member.identity.NodeIdentity;
 import io.stackctl.node.store.DataKeys;
 import io.stackctl.node.store.FatalExit;
 import io.stackctl.node.store.StoreException;
@@ -49,7 +52,7 @@ public final class CurrentMembership implements AutoCloseable {
     private volatile Optional<Suspension> suspension = Optional.empty();
 
     /** Work that may change the membership. */
-    interface Change<R, E extends Exception> {
+    public interface Change<R, E extends Exception> {
         R run() throws E, StoreException, InterruptedException;
     }
 
@@ -108,7 +111,7 @@ public final class CurrentMembership implements AutoCloseable {
     }
 
     /** The reason and the remedies, while another host has this node's identity. */
-    Optional<String> suspension() {
+    public Optional<String> suspension() {
         return suspension.map(Suspension::text);
     }
 
@@ -137,7 +140,7 @@ public final class CurrentMembership implements AutoCloseable {
     }
 
     /** Runs a change once the daemon is ready and no other change is running. */
-    <R, E extends Exception> R exclusively(Change<R, E> change) throws E, StoreException, InterruptedException {
+    public <R, E extends Exception> R exclusively(Change<R, E> change) throws E, StoreException, InterruptedException {
         ready.await();
         joining.lockInterruptibly();
         try {
@@ -147,7 +150,7 @@ public final class CurrentMembership implements AutoCloseable {
         }
     }
 
-    Membership open(NodeIdentity identity) throws StoreException {
+    public Membership open(NodeIdentity identity) throws StoreException {
         var opened = create(identity, Optional.empty());
         try {
             return start(opened);
@@ -252,7 +255,7 @@ public final class CurrentMembership implements AutoCloseable {
      * @param close closes the previous membership
      * @param problem the prefix of the fatal error message
      */
-    Membership reopenOrExit(Runnable close, NodeIdentity identity, String problem) throws StoreException {
+    public Membership reopenOrExit(Runnable close, NodeIdentity identity, String problem) throws StoreException {
         try {
             return reopen(close, identity);
         } catch (StoreException | RuntimeException failed) {
@@ -269,14 +272,14 @@ public final class CurrentMembership implements AutoCloseable {
     }
 
     /** Resumes the membership of a locked node whose data keys have been decrypted. */
-    Membership unlocked() throws StoreException {
+    public Membership unlocked() throws StoreException {
         var node = locked.orElseThrow();
         locked = Optional.empty();
         return reopenOrExit(node::close, node.identity(), "cannot resume this node's swarm membership");
     }
 
     /** Continues at the addresses of the new identity. */
-    void moved(NodeIdentity next) throws StoreException {
+    public void moved(NodeIdentity next) throws StoreException {
         if (suspension.isPresent()) {
             services.startAgain();
             locked.ifPresent(LockedNode::close);
@@ -294,14 +297,14 @@ public final class CurrentMembership implements AutoCloseable {
         }
     }
 
-    void depart(Membership member, Departure.Reason reason) throws StoreException, InterruptedException {
+    public void depart(Membership member, Departure.Reason reason) throws StoreException, InterruptedException {
         departures.begin(reason);
         membership = Optional.empty();
         member.leave();
     }
 
     /** A locked node cannot read its data, but it can still delete it. */
-    void departLocked() throws StoreException {
+    public void departLocked() throws StoreException {
         var node = locked.orElseThrow();
         departures.begin(Departure.Reason.LEFT);
         suspension = Optional.empty();

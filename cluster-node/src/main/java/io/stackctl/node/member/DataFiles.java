@@ -1,12 +1,13 @@
 package io.stackctl.node.member;
 
+import io.stackctl.node.member.identity.NodeIdentity;
 import io.stackctl.node.store.DurableFiles;
 import io.stackctl.node.store.StoreException;
 import java.io.IOException;
 import java.nio.file.Path;
 
 /** Locates and removes the files in the data directory. */
-final class DataFiles {
+public final class DataFiles {
     private DataFiles() {}
 
     /** The file with the last desired node state. */
@@ -15,17 +16,17 @@ final class DataFiles {
     }
 
     /** The file that records how the node routes published ports. */
-    static Path clientPath(Path dataDirectory) {
+    public static Path clientPath(Path dataDirectory) {
         return dataDirectory.resolve(Membership.AGENT).resolve("published-ports");
     }
 
     /** The file with the advertised address, once the host has been seen to have it. */
-    static Path seenAddress(Path dataDirectory) {
+    public static Path seenAddress(Path dataDirectory) {
         return dataDirectory.resolve(Membership.AGENT).resolve("seen-address");
     }
 
     /** The file that exists while another host has this node's identity. */
-    static Path suspension(Path dataDirectory) {
+    public static Path suspension(Path dataDirectory) {
         return dataDirectory.resolve(Membership.AGENT).resolve("suspended");
     }
 

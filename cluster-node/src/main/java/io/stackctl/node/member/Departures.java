@@ -6,6 +6,8 @@ import io.stackctl.node.docker.ContainerRuntime;
 import io.stackctl.node.docker.Owner;
 import io.stackctl.node.limits.DisasterLimits;
 import io.stackctl.node.limits.Limits;
+import io.stackctl.node.member.identity.DaemonRefusals;
+import io.stackctl.node.member.identity.NodeConfig;
 import io.stackctl.node.store.DataKeys;
 import io.stackctl.node.store.StoreException;
 import java.time.Duration;

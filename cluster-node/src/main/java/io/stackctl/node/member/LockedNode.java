@@ -5,6 +5,8 @@ import io.stackctl.node.agent.LockedLeases;
 import io.stackctl.node.agent.lease.Leases;
 import io.stackctl.node.docker.ContainerRuntime;
 import io.stackctl.node.docker.Owner;
+import io.stackctl.node.member.identity.NodeConfig;
+import io.stackctl.node.member.identity.NodeIdentity;
 import io.stackctl.node.store.StoreException;
 import java.io.IOException;
 import java.time.InstantSource;

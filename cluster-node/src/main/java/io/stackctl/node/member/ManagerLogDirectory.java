@@ -1,6 +1,8 @@
 package io.stackctl.node.member;
 
 import io.stackctl.cluster.Node;
+import io.stackctl.node.member.identity.NodeConfig;
+import io.stackctl.node.member.identity.NodeIdentity;
 import io.stackctl.node.store.DataKeys;
 import io.stackctl.node.store.DurableFiles;
 import io.stackctl.node.store.StoreException;

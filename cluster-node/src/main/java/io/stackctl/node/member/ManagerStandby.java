@@ -1,6 +1,7 @@
 package io.stackctl.node.member;
 
 import io.stackctl.node.io.DiskUsage;
+import io.stackctl.node.member.identity.MemberLimits;
 import io.stackctl.node.store.StoreLimits;
 import java.io.IOException;
 import java.nio.file.Path;

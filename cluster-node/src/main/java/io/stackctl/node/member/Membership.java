@@ -18,7 +18,6 @@ import io.stackctl.node.agent.link.GrpcManagerLink;
 import io.stackctl.node.agent.task.ClusterSockets;
 import io.stackctl.node.agent.task.Reporter;
 import io.stackctl.node.control.ControlPlane;
-import io.stackctl.node.control.api.ImageDigests;
 import io.stackctl.node.control.request.InitializeCluster;
 import io.stackctl.node.dataplane.ClientPathFile;
 import io.stackctl.node.dataplane.HostNetworkChecks;
@@ -33,8 +32,23 @@ import io.stackctl.node.docker.ContainerRuntime;
 import io.stackctl.node.docker.Owner;
 import io.stackctl.node.docker.mount.SecretFiles;
 import io.stackctl.node.docker.mount.TmpfsMount;
+import io.stackctl.node.image.manager.ImageDigests;
 import io.stackctl.node.io.EventLoops;
 import io.stackctl.node.limits.PollIntervals;
+import io.stackctl.node.member.host.EngineStatus;
+import io.stackctl.node.member.host.NodeCleanup;
+import io.stackctl.node.member.host.SecretsDirectory;
+import io.stackctl.node.member.identity.DaemonRefusals;
+import io.stackctl.node.member.identity.MemberLimits;
+import io.stackctl.node.member.identity.NodeConfig;
+import io.stackctl.node.member.identity.NodeIdentity;
+import io.stackctl.node.member.peer.CertificateChangeListener;
+import io.stackctl.node.member.peer.JoinConnectivityCheck;
+import io.stackctl.node.member.peer.KnownManagers;
+import io.stackctl.node.member.peer.LostAddressCheck;
+import io.stackctl.node.member.peer.NodeEndpoint;
+import io.stackctl.node.member.peer.OwnCertificate;
+import io.stackctl.node.member.peer.RenewalCall;
 import io.stackctl.node.metrics.NodeMetricsSnapshot;
 import io.stackctl.node.store.DataKeys;
 import io.stackctl.node.store.FatalExit;
@@ -45,7 +59,9 @@ import io.stackctl.node.trust.NodeCertificate;
 import io.stackctl.node.trust.NodeCredentials;
 import io.stackctl.node.trust.PeerAddress;
 import io.stackctl.node.trust.TrustException;
-import io.stackctl.node.volume.UsedVolumes;
+import io.stackctl.node.volume.agent.DirectTransfers;
+import io.stackctl.node.volume.agent.VolumeReceiver;
+import io.stackctl.node.volume.files.UsedVolumes;
 import io.stackctl.spec.Immutable;
 import io.stackctl.view.NetworkAssignment;
 import io.stackctl.view.NodePicture;
@@ -74,8 +90,8 @@ import java.util.stream.Stream;
 public final class Membership implements AutoCloseable {
     public static final String RAFT = "raft";
     static final String AGENT = "agent";
-    static final String CERTIFICATES = "certificates";
-    static final String MANAGERS = "managers";
+    public static final String CERTIFICATES = "certificates";
+    public static final String MANAGERS = "managers";
     static final String PEERS = "peers";
     static final String IMAGES = "images";
 
@@ -206,6 +222,9 @@ public final class Membership implements AutoCloseable {
                 manages(found) ? identity.incarnation() : 0, changes::role, agent::certified);
         var renewal = new RenewalCall(identity.node(), control, managers);
         this.endpoint = new NodeEndpoint(identity, loops, certificates, certificate, control, renewal, listener);
+        var volumes = new DirectTransfers(new VolumeReceiver(), certificate::dialer);
+        agent.transferVolumesWith(volumes);
+        endpoint.serveToNodes(volumes.receiver());
     }
 
     private void watchHostNetwork() {

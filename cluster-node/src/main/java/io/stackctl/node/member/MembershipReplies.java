@@ -4,6 +4,7 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
 import io.stackctl.node.control.api.BackupMessages;
 import io.stackctl.node.control.request.UnlockKeys;
+import io.stackctl.node.member.identity.NodeIdentity;
 import io.stackctl.node.store.UnlockKey;
 import io.stackctl.node.trust.JoinToken;
 import io.stackctl.wire.proto.InitClusterReply;

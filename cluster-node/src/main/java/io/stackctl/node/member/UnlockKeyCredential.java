@@ -1,6 +1,7 @@
 package io.stackctl.node.member;
 
 import io.stackctl.cluster.Node;
+import io.stackctl.node.member.identity.NodeConfig;
 import io.stackctl.node.store.DataKeys;
 import io.stackctl.node.store.StoreException;
 import io.stackctl.node.store.UnlockKey;

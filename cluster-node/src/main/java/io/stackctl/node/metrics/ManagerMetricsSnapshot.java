@@ -2,7 +2,6 @@ package io.stackctl.node.metrics;
 
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Quarantine;
-import io.stackctl.node.control.containment.Activity;
 import java.util.List;
 import java.util.Map;
 

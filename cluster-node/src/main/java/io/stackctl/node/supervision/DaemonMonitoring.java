@@ -1,7 +1,7 @@
 package io.stackctl.node.supervision;
 
 import io.stackctl.node.io.EventLoops;
-import io.stackctl.node.member.NodeConfig;
+import io.stackctl.node.member.identity.NodeConfig;
 import io.stackctl.node.metrics.MetricsServer;
 import io.stackctl.node.metrics.MetricsSource;
 import java.util.Map;

@@ -6,6 +6,8 @@ public enum Access {
     ANYONE,
     /** A manager or worker of the cluster. */
     MEMBER,
+    /** Any holder of a node certificate. A worker has no cluster state to check it against, so the service must authorize the node. */
+    NODE_CERTIFICATE,
     /**
      * A node that is a manager in both its certificate and the state, or an operator whose client certificate is in the
      * state. The client's role then decides which calls it may make.

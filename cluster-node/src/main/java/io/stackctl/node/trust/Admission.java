@@ -80,6 +80,14 @@ final class Admission {
         if (holder instanceof Subject subject && access == Access.PEER) {
             return peer(subject, current, host(address));
         }
+        if (access == Access.NODE_CERTIFICATE) {
+            if (holder instanceof Subject subject) {
+                return new Caller.Member(subject.node(), Node.Role.WORKER, host(address));
+            }
+            throw refused(
+                    Status.PERMISSION_DENIED,
+                    "Permission denied: the certificate of " + described(holder) + " is not a node certificate");
+        }
         if (current.settings().id().isEmpty()) {
             throw refused(Status.UNAVAILABLE, "this manager has not received the cluster state yet");
         }

@@ -1,6 +1,7 @@
 package io.stackctl.node.trust;
 
 import io.stackctl.cluster.Node;
+import io.stackctl.wire.retry.Backoff;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -159,19 +160,15 @@ public final class CertificateKeeper implements AutoCloseable {
     }
 
     private void run() {
-        var pause = TrustLimits.RENEW_RETRY_FIRST;
+        var backoff = new Backoff(TrustLimits.RENEW_RETRY_FIRST, TrustLimits.RENEW_RETRY_LONGEST);
         try {
             while (true) {
                 awaitTime();
                 spread();
                 if (renew()) {
-                    pause = TrustLimits.RENEW_RETRY_FIRST;
+                    backoff.reset();
                 } else {
-                    TimeUnit.NANOSECONDS.sleep(pause.toNanos());
-                    var doubled = pause.multipliedBy(2);
-                    pause = doubled.compareTo(TrustLimits.RENEW_RETRY_LONGEST) < 0
-                            ? doubled
-                            : TrustLimits.RENEW_RETRY_LONGEST;
+                    TimeUnit.NANOSECONDS.sleep(backoff.next().toNanos());
                 }
             }
         } catch (InterruptedException _) {

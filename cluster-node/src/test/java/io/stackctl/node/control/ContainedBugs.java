@@ -2,7 +2,7 @@ package io.stackctl.node.control;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stackctl.node.control.containment.Activity;
+import io.stackctl.node.metrics.Activity;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

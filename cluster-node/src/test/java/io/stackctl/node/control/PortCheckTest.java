@@ -10,7 +10,7 @@ import io.stackctl.fixtures.SpecBuilder;
 import io.stackctl.node.agent.probe.HostProber;
 import io.stackctl.node.control.probe.HostSurvey;
 import io.stackctl.node.control.probe.PortCheck;
-import io.stackctl.node.dataplane.rules.FirewallFaults;
+import io.stackctl.node.probe.FirewallFaults;
 import io.stackctl.spec.Constraint;
 import io.stackctl.spec.StackSpec;
 import io.stackctl.wire.SpecCodec;

@@ -9,6 +9,7 @@ import io.stackctl.cluster.HostNetworks;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.node.control.request.InitializeCluster;
+import io.stackctl.node.member.identity.NodeIdentity;
 import io.stackctl.node.trust.PeerAddress;
 import io.stackctl.spec.Subnet;
 import io.stackctl.wire.proto.InitClusterRequest;

@@ -3,6 +3,7 @@ package io.stackctl.compose.model;
 import io.stackctl.spec.ContainerSpec.PullPolicy;
 import io.stackctl.spec.NodeAccess;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -10,6 +11,7 @@ import java.util.Optional;
  *
  * @param networkMode {@code host} or {@code none}; absent if the service uses networks
  * @param platform the image platform, such as {@code linux/arm64}
+ * @param numbers the integer options that pass to the engine unchanged, by key
  */
 public record Access(
         List<NodeAccess.Device> devices,
@@ -20,9 +22,35 @@ public record Access(
         Optional<String> runtime,
         Optional<String> networkMode,
         Optional<Located<String>> platform,
-        PullPolicy pull) {
+        PullPolicy pull,
+        Map<String, Long> numbers) {
     public Access {
         devices = List.copyOf(devices);
         deviceRules = List.copyOf(deviceRules);
+        numbers = Map.copyOf(numbers);
+    }
+
+    /** Creates access without integer options. */
+    public Access(
+            List<NodeAccess.Device> devices,
+            List<String> deviceRules,
+            Optional<Long> sharedMemoryBytes,
+            NodeAccess.Namespaces namespaces,
+            Optional<String> cgroupParent,
+            Optional<String> runtime,
+            Optional<String> networkMode,
+            Optional<Located<String>> platform,
+            PullPolicy pull) {
+        this(
+                devices,
+                deviceRules,
+                sharedMemoryBytes,
+                namespaces,
+                cgroupParent,
+                runtime,
+                networkMode,
+                platform,
+                pull,
+                Map.of());
     }
 }

@@ -20,7 +20,7 @@ public final class ArchiveChecksum {
     }
 
     /** Adds a received part, and returns its bytes. */
-    public byte[] add(ByteString part) {
+    public synchronized byte[] add(ByteString part) {
         var copy = part.toByteArray();
         crc.update(copy);
         bytes += copy.length;
@@ -32,7 +32,7 @@ public final class ArchiveChecksum {
     }
 
     /** {@code tree}: empty if it was not requested. */
-    public VolumeDigest digest(String tree) {
+    public synchronized VolumeDigest digest(String tree) {
         return VolumeDigest.newBuilder()
                 .setBytes(bytes)
                 .setCrc32C((int) crc.getValue())

@@ -31,6 +31,7 @@ final class NodeAccessCodec {
                         .setPermissions(device.permissions())));
         access.cgroupParent().ifPresent(message::setCgroupParent);
         access.runtime().ifPresent(message::setRuntime);
+        access.swappiness().ifPresent(message::setSwappiness);
         for (var request : access.deviceRequests()) {
             message.addDeviceRequests(DeviceRequestMessage.newBuilder()
                     .setDriver(request.driver())
@@ -59,7 +60,8 @@ final class NodeAccessCodec {
                                 request.getCount(),
                                 request.getIdsList(),
                                 request.getCapabilitiesList(),
-                                Pairs.fromMessages(request.getOptionsList()))));
+                                Pairs.fromMessages(request.getOptionsList()))),
+                Decoding.when(message.hasSwappiness(), message.getSwappiness()));
     }
 
     private static NamespacesMessage namespaces(Namespaces namespaces) {

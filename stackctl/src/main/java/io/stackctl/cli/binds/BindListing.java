@@ -1,9 +1,9 @@
 package io.stackctl.cli.binds;
 
 import io.stackctl.cli.binds.BindResolver.Resolved;
-import io.stackctl.cli.listing.Sizes;
 import io.stackctl.compose.model.Mount;
 import io.stackctl.template.TerminalText;
+import io.stackctl.text.ByteSizes;
 import java.util.stream.Collectors;
 
 /** Describes the outcome of a bind in one line of the plan. */
@@ -38,7 +38,7 @@ final class BindListing {
     private static String upload(BoundTree tree, String note) {
         int count = tree.files().size();
         var ignored = tree.ignored();
-        return "uploaded (" + count + (count == 1 ? " file, " : " files, ") + Sizes.binary(tree.bytes(), 1) + ")"
+        return "uploaded (" + count + (count == 1 ? " file, " : " files, ") + ByteSizes.rounded(tree.bytes(), 1) + ")"
                 + note
                 + (ignored.isEmpty()
                         ? ""

@@ -1,6 +1,6 @@
 package io.stackctl.cli.binds;
 
-import io.stackctl.cli.command.FileErrors;
+import io.stackctl.cli.framework.FileErrors;
 import io.stackctl.cluster.Bytes;
 import io.stackctl.spec.ContentVersion;
 import io.stackctl.spec.archive.ArchiveEntry;

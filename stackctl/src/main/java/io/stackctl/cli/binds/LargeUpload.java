@@ -1,14 +1,14 @@
 package io.stackctl.cli.binds;
 
 import io.stackctl.cli.client.ClusterClient;
-import io.stackctl.cli.client.ClusterException;
 import io.stackctl.cli.client.ImageClient;
-import io.stackctl.cli.command.CommandContext;
-import io.stackctl.cli.command.CommandException;
-import io.stackctl.cli.command.FileErrors;
-import io.stackctl.cli.listing.Sizes;
+import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.CommandException;
+import io.stackctl.cli.framework.FileErrors;
 import io.stackctl.cli.transfer.TransferLine;
 import io.stackctl.spec.archive.ArchiveConfigs;
+import io.stackctl.text.ByteSizes;
 import io.stackctl.wire.StoredArchive;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -25,7 +25,7 @@ public record LargeUpload(String name, StoredArchive archive, StoredArchive.Sour
                     new ImageClient.Upload(stack, ArchiveConfigs.IMAGE_NAME, false, List.of(archive.image()), false);
             var sent = client.images().push(upload, blobs(progress));
             sent.warnings().forEach(warning -> progress.printNotice("warning: " + warning));
-            progress.step("Files of " + name + ": sent " + Sizes.binary(sent.bytes(), 1));
+            progress.step("Files of " + name + ": sent " + ByteSizes.rounded(sent.bytes(), 1));
         } catch (IOException failure) {
             throw CommandException.error(
                     "cannot upload " + name + ": " + FileErrors.reason(failure) + "; no service was changed");

@@ -1,6 +1,6 @@
 package io.stackctl.cli.build;
 
-import io.stackctl.cli.command.CommandException;
+import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.image.NodePlatforms;
 import io.stackctl.cluster.Node;
 import io.stackctl.compose.model.Build;

@@ -1,7 +1,7 @@
 package io.stackctl.cli.build;
 
-import io.stackctl.cli.command.CommandContext;
-import io.stackctl.cli.command.CommandException;
+import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.image.LocalEngine;
 import io.stackctl.compose.model.Build;
 import io.stackctl.compose.model.ComposeFile;

@@ -1,10 +1,10 @@
 package io.stackctl.cli.build;
 
 import io.stackctl.cli.client.ClusterClient;
-import io.stackctl.cli.client.ClusterException;
 import io.stackctl.cli.client.Requests;
 import io.stackctl.cli.client.Responses;
-import io.stackctl.cli.client.ServiceState;
+import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.plan.ImageCatalog;
 import io.stackctl.plan.Refusal;
 import io.stackctl.spec.Platform;

@@ -1,10 +1,10 @@
 package io.stackctl.cli.build;
 
 import io.stackctl.cli.client.ClusterClient;
-import io.stackctl.cli.client.ClusterException;
 import io.stackctl.cli.client.Requests;
-import io.stackctl.cli.command.CommandContext;
-import io.stackctl.cli.command.CommandException;
+import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.image.ImagePush;
 import io.stackctl.cli.image.LocalEngine;
 import io.stackctl.cli.image.NodePlatforms;

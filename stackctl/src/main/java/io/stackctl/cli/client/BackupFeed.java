@@ -2,6 +2,8 @@ package io.stackctl.cli.client;
 
 import io.grpc.StatusException;
 import io.grpc.stub.BlockingClientCall;
+import io.stackctl.cli.client.call.Calls;
+import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.wire.proto.BackupPart;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -2,6 +2,11 @@ package io.stackctl.cli.client;
 
 import com.google.protobuf.ByteString;
 import io.grpc.Channel;
+import io.stackctl.cli.client.call.Calls;
+import io.stackctl.cli.client.connection.ClientCertificate;
+import io.stackctl.cli.client.connection.ClientKey;
+import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.client.connection.Limits;
 import io.stackctl.cluster.Grant;
 import io.stackctl.cluster.Trust;
 import io.stackctl.wire.DecodeException;

@@ -4,6 +4,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.grpc.Channel;
 import io.stackctl.cli.client.RemoteCommand.Output;
 import io.stackctl.cli.client.RemoteCommand.Size;
+import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cluster.TaskId;
 import io.stackctl.wire.proto.AttachMessage;
 import io.stackctl.wire.proto.CommandsGrpc;

@@ -2,6 +2,9 @@ package io.stackctl.cli.client;
 
 import io.grpc.StatusException;
 import io.grpc.stub.BlockingClientCall;
+import io.stackctl.cli.client.call.Calls;
+import io.stackctl.cli.client.call.Reconnection;
+import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.event.ClusterEvent;
 import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.EventCodec;
@@ -15,7 +18,7 @@ import java.util.function.LongConsumer;
 
 /**
  * Streams cluster events. If the stream breaks because its manager went down or lost leadership, the feed reconnects
- * for up to {@link Limits#RECONNECT} and resumes after the last event.
+ * for up to {@code Limits#RECONNECT} and resumes after the last event.
  */
 public final class EventFeed implements AutoCloseable {
     private final EventsGrpc.EventsBlockingV2Stub stub;

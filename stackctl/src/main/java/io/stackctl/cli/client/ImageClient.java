@@ -1,6 +1,10 @@
 package io.stackctl.cli.client;
 
 import io.grpc.Channel;
+import io.stackctl.cli.client.call.Calls;
+import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.client.connection.Limits;
+import io.stackctl.cli.client.state.ImageState;
 import io.stackctl.wire.ImageConfig;
 import io.stackctl.wire.proto.FindBlobsRequest;
 import io.stackctl.wire.proto.ImagesGrpc;

@@ -2,7 +2,11 @@ package io.stackctl.cli.client;
 
 import io.grpc.Channel;
 import io.grpc.StatusException;
-import io.stackctl.cli.client.ClusterException.Reason;
+import io.stackctl.cli.client.call.Calls;
+import io.stackctl.cli.client.call.RetryWindow;
+import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.client.connection.ClusterException.Reason;
+import io.stackctl.cli.client.connection.Limits;
 import io.stackctl.wire.BlobChunks;
 import io.stackctl.wire.proto.BlobMessage;
 import io.stackctl.wire.proto.CommitImageReply;
@@ -40,7 +44,7 @@ final class ImageUpload {
     private final Set<String> sent = new HashSet<>();
     private long bytes;
     private long leastRemaining = Long.MAX_VALUE;
-    private Optional<BackOff> retries = Optional.empty();
+    private Optional<RetryWindow> window = Optional.empty();
 
     ImageUpload(Channel channel, ImageClient.Upload image, ImageClient.Source source) {
         this.channel = channel;
@@ -69,9 +73,9 @@ final class ImageUpload {
                 if (failure.reason() != Reason.TRY_AGAIN) {
                     throw failure;
                 }
-                var backOff = retries.orElseGet(() -> new BackOff(Limits.RETRY));
-                retries = Optional.of(backOff);
-                if (!backOff.pause()) {
+                var retries = window.orElseGet(() -> new RetryWindow(Limits.RETRY));
+                window = Optional.of(retries);
+                if (!retries.pause()) {
                     throw new ClusterException(
                             failure.reason(),
                             "cannot upload image " + image.name() + ": " + failure.getMessage()
@@ -95,7 +99,7 @@ final class ImageUpload {
                 missing.stream().mapToLong(blob -> BLOB_WEIGHT - blob.getSize()).sum();
         if (remaining < leastRemaining) {
             leastRemaining = remaining;
-            retries = Optional.empty();
+            window = Optional.empty();
         }
         if (!missing.isEmpty()) {
             source.prepare(missing.stream().map(BlobMessage::getDigest).toList());
@@ -146,7 +150,7 @@ final class ImageUpload {
     }
 
     private CommitImageReply commit() throws ClusterException, InterruptedException {
-        var backOff = new BackOff(REPLICATION_STALL);
+        var retries = new RetryWindow(REPLICATION_STALL);
         long copied = 0;
         while (true) {
             var reply = Calls.once(() -> ImageClient.stub(channel).commitImage(commit));
@@ -159,9 +163,9 @@ final class ImageUpload {
             source.replicated(reply.getCopied(), reply.getTotal());
             if (reply.getCopied() > copied) {
                 copied = reply.getCopied();
-                backOff = new BackOff(REPLICATION_STALL);
+                retries = new RetryWindow(REPLICATION_STALL);
             }
-            if (!backOff.pause()) {
+            if (!retries.pause()) {
                 throw new ClusterException(
                         Reason.TIMEOUT,
                         "image " + image.name() + " did not reach a majority of managers; check them with"

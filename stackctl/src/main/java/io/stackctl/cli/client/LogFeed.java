@@ -2,6 +2,9 @@ package io.stackctl.cli.client;
 
 import io.grpc.StatusException;
 import io.grpc.stub.BlockingClientCall;
+import io.stackctl.cli.client.call.Calls;
+import io.stackctl.cli.client.call.Reconnection;
+import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.wire.LogMarks;
 import io.stackctl.wire.proto.ControlGrpc;
 import io.stackctl.wire.proto.LogLine;
@@ -16,7 +19,7 @@ import java.util.function.Consumer;
 
 /**
  * Streams container log lines. If the stream breaks because its manager went down or lost leadership, the feed
- * reconnects for up to {@link Limits#RECONNECT} and resumes after the last line.
+ * reconnects for up to {@code Limits#RECONNECT} and resumes after the last line.
  */
 public final class LogFeed implements AutoCloseable {
     private final ControlGrpc.ControlBlockingV2Stub stub;

@@ -1,6 +1,10 @@
 package io.stackctl.cli.client;
 
 import io.grpc.Channel;
+import io.stackctl.cli.client.call.Calls;
+import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.client.connection.Limits;
+import io.stackctl.cli.client.state.NetworkState;
 import io.stackctl.spec.Ipv6Subnet;
 import io.stackctl.spec.NetworkSpec;
 import io.stackctl.wire.Nanos;

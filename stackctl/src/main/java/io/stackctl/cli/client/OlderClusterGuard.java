@@ -9,6 +9,7 @@ import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.stackctl.cli.client.call.StaleReads;
 import io.stackctl.cluster.Node;
 import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.FieldFormats;

@@ -3,6 +3,8 @@ package io.stackctl.cli.client;
 import com.google.protobuf.ByteString;
 import io.grpc.StatusException;
 import io.grpc.stub.BlockingClientCall;
+import io.stackctl.cli.client.call.Calls;
+import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cluster.Bytes;
 import io.stackctl.wire.proto.CommandsGrpc;
 import io.stackctl.wire.proto.ExecEndOfInput;
@@ -102,7 +104,7 @@ public final class RemoteCommand implements AutoCloseable {
                         return new Output.Ended(output.getExitCode());
                     }
                     case REFUSED -> throw new ClusterException(ClusterException.Reason.REFUSED, output.getRefused());
-                    case REQUEST_ID, VOLUME, DIGEST, KIND_NOT_SET -> {
+                    case REQUEST_ID, VOLUME, DIGEST, COPIED, KIND_NOT_SET -> {
                         // These messages carry no output.
                     }
                 }

@@ -1,5 +1,7 @@
 package io.stackctl.cli.client;
 
+import io.stackctl.cli.client.state.ServiceState;
+import io.stackctl.cli.client.state.StackStatus;
 import io.stackctl.cluster.Bytes;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Revision;

@@ -1,5 +1,6 @@
 package io.stackctl.cli.client;
 
+import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cluster.Bytes;
 import io.stackctl.cluster.Grant;
 import io.stackctl.cluster.Node;

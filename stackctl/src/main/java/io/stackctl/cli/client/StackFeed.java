@@ -2,6 +2,10 @@ package io.stackctl.cli.client;
 
 import io.grpc.StatusException;
 import io.grpc.stub.BlockingClientCall;
+import io.stackctl.cli.client.call.Calls;
+import io.stackctl.cli.client.call.Reconnection;
+import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.client.state.StackStatus;
 import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.proto.ControlGrpc;
 import io.stackctl.wire.proto.StackStatusMessage;
@@ -12,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Streams the status of one stack or service, reconnecting for up to {@link Limits#RECONNECT} if the stream breaks. One
+ * Streams the status of one stack or service, reconnecting for up to {@code Limits#RECONNECT} if the stream breaks. One
  * thread reads it, and flow control keeps the manager from sending ahead.
  */
 public final class StackFeed implements AutoCloseable {

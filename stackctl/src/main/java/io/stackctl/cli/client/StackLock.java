@@ -2,7 +2,11 @@ package io.stackctl.cli.client;
 
 import io.grpc.StatusException;
 import io.grpc.stub.BlockingClientCall;
-import io.stackctl.cli.client.ClusterException.Reason;
+import io.stackctl.cli.client.call.Calls;
+import io.stackctl.cli.client.call.RetryWindow;
+import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.client.connection.ClusterException.Reason;
+import io.stackctl.cli.client.connection.Limits;
 import io.stackctl.wire.LockHolder;
 import io.stackctl.wire.proto.ControlGrpc;
 import io.stackctl.wire.proto.LockStacksReply;
@@ -65,7 +69,7 @@ public final class StackLock implements AutoCloseable {
 
     private void await(Duration limit, Consumer<LockHolder> waiting) throws ClusterException, InterruptedException {
         long end = System.nanoTime() + limit.toNanos();
-        var backOff = new BackOff(Limits.RECONNECT);
+        var retries = new RetryWindow(Limits.RECONNECT);
         Optional<LockHolder> holder = Optional.empty();
         while (!held) {
             // The first response comes immediately, even if the client does not want to wait.
@@ -73,7 +77,7 @@ public final class StackLock implements AutoCloseable {
             try {
                 var reply = call.read(left, TimeUnit.NANOSECONDS);
                 if (reply == null) {
-                    again(ended(), backOff);
+                    again(ended(), retries);
                 } else if (reply.hasWaitsFor()) {
                     holder = Optional.of(LockHolder.fromMessage(reply.getWaitsFor()));
                     if (limit.isZero()) {
@@ -87,7 +91,7 @@ public final class StackLock implements AutoCloseable {
                 throw holder.map(who -> new ClusterException(Reason.LOCKED, who.toString()))
                         .orElseGet(() -> new ClusterException(Reason.TIMEOUT, "the daemon is not responding"));
             } catch (StatusException failure) {
-                again(Calls.of(failure), backOff);
+                again(Calls.of(failure), retries);
             }
         }
     }
@@ -98,7 +102,7 @@ public final class StackLock implements AutoCloseable {
             while (!closed) {
                 var broken = listen();
                 if (!closed) {
-                    again(broken, new BackOff(Limits.RECONNECT));
+                    again(broken, new RetryWindow(Limits.RECONNECT));
                 }
             }
         } catch (ClusterException lost) {
@@ -120,8 +124,8 @@ public final class StackLock implements AutoCloseable {
         }
     }
 
-    private void again(ClusterException failure, BackOff backOff) throws ClusterException, InterruptedException {
-        if (failure.reason() != Reason.TRY_AGAIN || !backOff.pause()) {
+    private void again(ClusterException failure, RetryWindow retries) throws ClusterException, InterruptedException {
+        if (failure.reason() != Reason.TRY_AGAIN || !retries.pause()) {
             throw failure;
         }
         call = stub.lockStacks(request);

@@ -1,5 +1,6 @@
 package io.stackctl.cli.client;
 
+import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.spec.ConfigSpec;
 import io.stackctl.spec.StackSpec;
 import io.stackctl.spec.archive.ArchiveConfigs;

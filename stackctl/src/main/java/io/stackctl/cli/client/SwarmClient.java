@@ -2,6 +2,13 @@ package io.stackctl.cli.client;
 
 import io.grpc.Channel;
 import io.grpc.StatusRuntimeException;
+import io.stackctl.cli.client.call.Calls;
+import io.stackctl.cli.client.call.StaleReads;
+import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.client.connection.Limits;
+import io.stackctl.cli.client.state.Diagnosis;
+import io.stackctl.cli.client.state.NetworkPaths;
+import io.stackctl.cli.client.state.NodeHosts;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodesNamed;
 import io.stackctl.cluster.Trust;

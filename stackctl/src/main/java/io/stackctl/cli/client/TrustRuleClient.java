@@ -1,6 +1,9 @@
 package io.stackctl.cli.client;
 
 import io.grpc.Channel;
+import io.stackctl.cli.client.call.Calls;
+import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.client.connection.Limits;
 import io.stackctl.cluster.TrustRule;
 import io.stackctl.wire.FederationCodec;
 import io.stackctl.wire.proto.AddTrustRuleRequest;

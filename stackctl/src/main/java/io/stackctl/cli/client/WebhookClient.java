@@ -1,6 +1,9 @@
 package io.stackctl.cli.client;
 
 import io.grpc.Channel;
+import io.stackctl.cli.client.call.Calls;
+import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.client.connection.Limits;
 import io.stackctl.cluster.Webhook;
 import io.stackctl.wire.WebhookCodec;
 import io.stackctl.wire.proto.AddWebhookRequest;

@@ -1,15 +1,15 @@
 package io.stackctl.cli.completion;
 
 import io.stackctl.cli.client.ClusterClient;
-import io.stackctl.cli.client.ClusterException;
-import io.stackctl.cli.client.ContentKind;
-import io.stackctl.cli.client.NetworkState;
 import io.stackctl.cli.client.Responses.StoredContent;
-import io.stackctl.cli.client.ServiceState;
-import io.stackctl.cli.client.VolumeState;
-import io.stackctl.cli.command.CommandContext;
-import io.stackctl.cli.command.CommandException;
-import io.stackctl.cli.command.NamedContexts.NamedContext;
+import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.client.state.ContentKind;
+import io.stackctl.cli.client.state.NetworkState;
+import io.stackctl.cli.client.state.ServiceState;
+import io.stackctl.cli.client.state.VolumeState;
+import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.CommandException;
+import io.stackctl.cli.framework.NamedContexts.NamedContext;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -2,8 +2,8 @@ package io.stackctl.cli.compose;
 
 import io.stackctl.cli.binds.DeployedBinds;
 import io.stackctl.cli.binds.ProjectBinds;
-import io.stackctl.cli.command.CommandContext;
-import io.stackctl.cli.command.CommandException;
+import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.CommandException;
 import io.stackctl.compose.ComposeLoader;
 import io.stackctl.compose.Environment;
 import io.stackctl.compose.EnvironmentFiles;

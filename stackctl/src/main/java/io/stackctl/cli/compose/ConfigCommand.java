@@ -1,9 +1,9 @@
 package io.stackctl.cli.compose;
 
-import io.stackctl.cli.client.ClassPreloading;
-import io.stackctl.cli.command.CommandContext;
-import io.stackctl.cli.command.CommandException;
-import io.stackctl.cli.command.ExitCode;
+import io.stackctl.cli.client.connection.ClassPreloading;
+import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.CommandException;
+import io.stackctl.cli.framework.ExitCode;
 import io.stackctl.compose.ConfigPrinter;
 import io.stackctl.compose.Reading;
 import java.util.concurrent.Callable;

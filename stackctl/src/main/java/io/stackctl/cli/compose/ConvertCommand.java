@@ -1,9 +1,9 @@
 package io.stackctl.cli.compose;
 
-import io.stackctl.cli.command.CommandContext;
-import io.stackctl.cli.command.CommandException;
-import io.stackctl.cli.command.ExitCode;
-import io.stackctl.cli.command.StackNames;
+import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.CommandException;
+import io.stackctl.cli.framework.ExitCode;
+import io.stackctl.cli.framework.StackNames;
 import io.stackctl.compose.Reading;
 import io.stackctl.convert.EngineRequests;
 import io.stackctl.convert.RequestOmissions;

@@ -2,7 +2,7 @@ package io.stackctl.cli.compose;
 
 import io.stackctl.cli.ci.SourceLocation;
 import io.stackctl.cli.ci.WorkflowCommands;
-import io.stackctl.cli.command.CommandContext;
+import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.diagnostic.Diagnostic;
 import io.stackctl.diagnostic.Diagnostics;
 import io.stackctl.yaml.Span;

@@ -1,8 +1,8 @@
 package io.stackctl.cli.compose;
 
-import io.stackctl.cli.command.CommandContext;
-import io.stackctl.cli.command.CommandException;
-import io.stackctl.cli.command.ExitCode;
+import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.CommandException;
+import io.stackctl.cli.framework.ExitCode;
 import io.stackctl.diagnostic.Code;
 import io.stackctl.diagnostic.Explanations;
 import io.stackctl.diagnostic.Suggestion;

@@ -1,6 +1,6 @@
 package io.stackctl.cli.compose;
 
-import io.stackctl.cli.command.FileErrors;
+import io.stackctl.cli.framework.FileErrors;
 import io.stackctl.compose.Files;
 import io.stackctl.compose.Limits;
 import java.io.IOException;

@@ -1,11 +1,11 @@
 package io.stackctl.cli.compose;
 
 import io.stackctl.cli.client.ClusterClient;
-import io.stackctl.cli.client.ClusterException;
-import io.stackctl.cli.client.ServiceState;
-import io.stackctl.cli.command.CommandContext;
-import io.stackctl.cli.command.CommandException;
-import io.stackctl.cli.command.StackNames;
+import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.client.state.ServiceState;
+import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.CommandException;
+import io.stackctl.cli.framework.StackNames;
 import io.stackctl.compose.Reading;
 import java.util.ArrayList;
 import java.util.List;

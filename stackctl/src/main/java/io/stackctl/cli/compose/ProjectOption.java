@@ -1,6 +1,6 @@
 package io.stackctl.cli.compose;
 
-import io.stackctl.cli.command.CommandException;
+import io.stackctl.cli.framework.CommandException;
 import io.stackctl.compose.Reading;
 import picocli.CommandLine.Option;
 

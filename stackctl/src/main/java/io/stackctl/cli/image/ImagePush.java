@@ -1,14 +1,14 @@
 package io.stackctl.cli.image;
 
 import io.stackctl.cli.client.ClusterClient;
-import io.stackctl.cli.client.ClusterException;
-import io.stackctl.cli.client.HostAddress;
 import io.stackctl.cli.client.ImageClient;
-import io.stackctl.cli.command.CommandContext;
-import io.stackctl.cli.command.CommandException;
-import io.stackctl.cli.listing.Sizes;
+import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.client.connection.HostAddress;
+import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.transfer.TransferLine;
 import io.stackctl.spec.StoredReference;
+import io.stackctl.text.ByteSizes;
 import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.ImageConfig;
 import java.io.IOException;
@@ -60,7 +60,7 @@ public final class ImagePush {
     }
 
     /** With {@code tag}, later deploys resolve the name to this image. */
-    PushedImage push(String stack, String name, List<String> local, NodePlatforms nodes, boolean tag)
+    public PushedImage push(String stack, String name, List<String> local, NodePlatforms nodes, boolean tag)
             throws CommandException, ClusterException, InterruptedException {
         try (var progress = new TransferLine(context, quiet);
                 var blobs = new LocalBlobs(name, progress)) {
@@ -78,7 +78,7 @@ public final class ImagePush {
                     .distinct()
                     .count();
             progress.step("Image " + name + ": sent " + uploaded.layers() + " of " + layers
-                    + (layers == 1 ? " layer (" : " layers (") + Sizes.binary(uploaded.bytes(), 1) + ") for "
+                    + (layers == 1 ? " layer (" : " layers (") + ByteSizes.rounded(uploaded.bytes(), 1) + ") for "
                     + image.platforms().stream()
                             .map(one -> one.os() + "/" + one.architecture())
                             .sorted()

@@ -1,6 +1,6 @@
 package io.stackctl.cli.image;
 
-import io.stackctl.cli.command.FileErrors;
+import io.stackctl.cli.framework.FileErrors;
 import io.stackctl.cli.transfer.TransferLine;
 import io.stackctl.spec.Platform;
 import io.stackctl.wire.BlobChunks;

@@ -2,6 +2,7 @@ package io.stackctl.cli.listing;
 
 import io.stackctl.cli.output.Durations;
 import io.stackctl.template.Value;
+import io.stackctl.text.ImageName;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
@@ -39,16 +40,12 @@ public final class Cells {
 
     /** Returns the image without its digest if it has a tag. */
     public static String image(String image) {
-        int digest = image.indexOf('@');
-        if (digest < 0) {
-            return image;
-        }
-        String name = image.substring(0, digest);
-        return name.lastIndexOf(':') > name.lastIndexOf('/') ? name : image;
+        var name = ImageName.parse(image);
+        return name.tag().isPresent() ? name.withoutDigest() : image;
     }
 
     /** Formats labels as {@code key=value,other=value}. */
-    static Value labels(Map<String, String> labels) {
+    public static Value labels(Map<String, String> labels) {
         return Value.of(String.join(
                 ",",
                 new TreeMap<>(labels)
@@ -57,7 +54,7 @@ public final class Cells {
                                 .toList()));
     }
 
-    static Value label(Map<String, String> labels) {
+    public static Value label(Map<String, String> labels) {
         return new Value.Method(name -> Value.of(labels.getOrDefault(name, "")));
     }
 

@@ -1,7 +1,7 @@
 package io.stackctl.cli.listing;
 
-import io.stackctl.cli.client.ContentKind;
 import io.stackctl.cli.client.Responses.StoredContent;
+import io.stackctl.cli.client.state.ContentKind;
 import io.stackctl.spec.ContentVersion;
 import io.stackctl.template.Value;
 import java.time.Instant;

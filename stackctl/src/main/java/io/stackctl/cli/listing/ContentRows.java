@@ -1,8 +1,8 @@
 package io.stackctl.cli.listing;
 
-import io.stackctl.cli.client.ContentKind;
 import io.stackctl.cli.client.Responses.Contents;
 import io.stackctl.cli.client.Responses.StoredContent;
+import io.stackctl.cli.client.state.ContentKind;
 import io.stackctl.cli.output.Layout;
 import io.stackctl.cli.output.NaturalOrder;
 import io.stackctl.template.Value;

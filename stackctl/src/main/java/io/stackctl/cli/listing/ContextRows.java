@@ -1,6 +1,6 @@
 package io.stackctl.cli.listing;
 
-import io.stackctl.cli.client.ClientCertificate;
+import io.stackctl.cli.client.connection.ClientCertificate;
 import io.stackctl.cli.output.Durations;
 import io.stackctl.cli.output.Layout;
 import io.stackctl.inspect.Fields;

@@ -1,9 +1,9 @@
 package io.stackctl.cli.listing;
 
-import io.stackctl.cli.client.NetworkState;
-import io.stackctl.cli.client.NetworkState.Endpoint;
-import io.stackctl.cli.client.NetworkState.Member;
-import io.stackctl.cli.client.NetworkState.Place;
+import io.stackctl.cli.client.state.NetworkState;
+import io.stackctl.cli.client.state.NetworkState.Endpoint;
+import io.stackctl.cli.client.state.NetworkState.Member;
+import io.stackctl.cli.client.state.NetworkState.Place;
 import io.stackctl.inspect.Fields;
 import io.stackctl.inspect.NetworkMembers;
 import io.stackctl.template.Value;

@@ -1,6 +1,6 @@
 package io.stackctl.cli.listing;
 
-import io.stackctl.cli.client.NetworkState;
+import io.stackctl.cli.client.state.NetworkState;
 import io.stackctl.cli.output.Layout;
 import io.stackctl.cli.output.NaturalOrder;
 import io.stackctl.template.Value;

@@ -5,6 +5,7 @@ import static io.stackctl.inspect.NodeDetails.host;
 import io.stackctl.cli.client.Responses;
 import io.stackctl.cluster.Node;
 import io.stackctl.template.Value;
+import io.stackctl.text.ByteSizes;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
@@ -89,7 +90,7 @@ public final class NodeDetails {
                 .append(description.nanoCpus() / NANOS_OF_CPU)
                 .append('\n');
         text.append(" Memory:\t\t")
-                .append(Sizes.binary(description.memoryBytes()))
+                .append(ByteSizes.rounded(description.memoryBytes()))
                 .append('\n');
         description
                 .dataPath()

@@ -1,7 +1,7 @@
 package io.stackctl.cli.listing;
 
-import io.stackctl.cli.client.Replicas;
-import io.stackctl.cli.client.ServiceState;
+import io.stackctl.cli.client.state.Replicas;
+import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cluster.Node;
 import io.stackctl.spec.Mode;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.stackctl.cli.listing;
 
-import io.stackctl.cli.client.ServiceState;
+import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cli.output.Layout;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;

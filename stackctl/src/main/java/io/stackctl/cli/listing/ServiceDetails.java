@@ -1,6 +1,6 @@
 package io.stackctl.cli.listing;
 
-import io.stackctl.cli.client.ServiceState;
+import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.inspect.DefaultValues;
 import io.stackctl.inspect.KnownObjects;
 import io.stackctl.template.Value;

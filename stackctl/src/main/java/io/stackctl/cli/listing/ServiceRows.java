@@ -1,7 +1,7 @@
 package io.stackctl.cli.listing;
 
 import io.stackctl.cli.client.Responses;
-import io.stackctl.cli.client.ServiceState;
+import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cli.output.Layout;
 import io.stackctl.cli.output.NaturalOrder;
 import io.stackctl.cli.output.PortsCell;

@@ -2,7 +2,7 @@ package io.stackctl.cli.listing;
 
 import static io.stackctl.inspect.SpecDetails.word;
 
-import io.stackctl.cli.client.ServiceState;
+import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cluster.Progress;
 import io.stackctl.compose.GoDurations;
 import io.stackctl.inspect.ContainerDetails;
@@ -13,6 +13,7 @@ import io.stackctl.spec.Mode;
 import io.stackctl.spec.NetworkAttachment;
 import io.stackctl.spec.Resources;
 import io.stackctl.spec.Rollout;
+import io.stackctl.text.ByteSizes;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.List;
@@ -212,7 +213,7 @@ public final class ServiceSummary {
                             .toPlainString());
         }
         if (memory > 0) {
-            line("  Memory:\t" + Sizes.binary(memory));
+            line("  Memory:\t" + ByteSizes.rounded(memory));
         }
     }
 

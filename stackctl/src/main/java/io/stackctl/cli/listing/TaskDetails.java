@@ -1,6 +1,6 @@
 package io.stackctl.cli.listing;
 
-import io.stackctl.cli.client.NetworkState;
+import io.stackctl.cli.client.state.NetworkState;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskAddress;
 import io.stackctl.inspect.DefaultValues;

@@ -1,6 +1,6 @@
 package io.stackctl.cli.progress;
 
-import io.stackctl.cli.client.ServiceState;
+import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cluster.Progress;
 import java.util.List;
 

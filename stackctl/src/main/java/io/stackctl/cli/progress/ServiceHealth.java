@@ -1,8 +1,8 @@
 package io.stackctl.cli.progress;
 
-import io.stackctl.cli.client.Replicas;
-import io.stackctl.cli.client.ServiceState;
-import io.stackctl.cli.client.StackStatus;
+import io.stackctl.cli.client.state.Replicas;
+import io.stackctl.cli.client.state.ServiceState;
+import io.stackctl.cli.client.state.StackStatus;
 import io.stackctl.cli.listing.TaskWaits;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Phase;

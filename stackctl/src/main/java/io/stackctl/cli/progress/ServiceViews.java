@@ -1,8 +1,8 @@
 package io.stackctl.cli.progress;
 
-import io.stackctl.cli.client.Replicas;
-import io.stackctl.cli.client.ServiceState;
-import io.stackctl.cli.client.StackStatus;
+import io.stackctl.cli.client.state.Replicas;
+import io.stackctl.cli.client.state.ServiceState;
+import io.stackctl.cli.client.state.StackStatus;
 import io.stackctl.cli.output.Durations;
 import io.stackctl.cli.progress.ServiceView.Mark;
 import io.stackctl.cluster.Phase;
@@ -13,6 +13,7 @@ import io.stackctl.plan.FieldChange;
 import io.stackctl.plan.ObjectKind;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.spec.project.ProjectLifecycle;
+import io.stackctl.text.ImageName;
 import io.stackctl.view.StackPhase;
 import java.time.Duration;
 import java.time.Instant;
@@ -302,10 +303,8 @@ final class ServiceViews {
 
     /** Returns only the tag if the repository name is unchanged. */
     private static String shortImage(String image, String other) {
-        String named = image.replaceFirst("@.*", "");
-        int tag = named.lastIndexOf(':');
-        boolean same = tag > named.lastIndexOf('/') && other.startsWith(named.substring(0, tag + 1));
-        return same ? named.substring(tag + 1) : named;
+        var name = ImageName.parse(image);
+        return name.tag().filter(_ -> other.startsWith(name.repository() + ":")).orElseGet(name::withoutDigest);
     }
 
     private Optional<Duration> took() {

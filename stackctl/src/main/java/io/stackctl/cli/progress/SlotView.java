@@ -1,7 +1,7 @@
 package io.stackctl.cli.progress;
 
-import io.stackctl.cli.client.ServiceState;
-import io.stackctl.cli.client.StackStatus;
+import io.stackctl.cli.client.state.ServiceState;
+import io.stackctl.cli.client.state.StackStatus;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Phase;

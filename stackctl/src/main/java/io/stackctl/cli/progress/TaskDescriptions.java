@@ -1,6 +1,6 @@
 package io.stackctl.cli.progress;
 
-import io.stackctl.cli.client.ServiceState;
+import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cli.listing.TaskWaits;
 import io.stackctl.cli.output.Durations;
 import io.stackctl.cluster.Node;

@@ -1,7 +1,7 @@
 package io.stackctl.cli.registry;
 
-import io.stackctl.cli.command.CommandException;
-import io.stackctl.cli.command.Limits;
+import io.stackctl.cli.framework.CommandException;
+import io.stackctl.cli.framework.Limits;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

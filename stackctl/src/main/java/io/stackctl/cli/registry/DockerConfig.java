@@ -1,8 +1,8 @@
 package io.stackctl.cli.registry;
 
-import io.stackctl.cli.command.CommandContext;
-import io.stackctl.cli.command.CommandException;
-import io.stackctl.cli.command.FileErrors;
+import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.CommandException;
+import io.stackctl.cli.framework.FileErrors;
 import io.stackctl.yaml.ScalarValue;
 import io.stackctl.yaml.Yaml;
 import io.stackctl.yaml.YamlReader;

@@ -1,7 +1,7 @@
 package io.stackctl.cli.registry;
 
-import io.stackctl.cli.command.CommandContext;
-import io.stackctl.cli.command.CommandException;
+import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.CommandException;
 import io.stackctl.spec.ImageRegistry;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.stackctl.cli.transfer;
 
-import io.stackctl.cli.command.CommandContext;
-import io.stackctl.cli.listing.Sizes;
+import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.text.ByteSizes;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
@@ -55,9 +55,9 @@ public final class TransferLine implements AutoCloseable {
         boolean known = total >= bytes && total > 0;
         int filled = known ? (int) (bytes * BAR / total) : 0;
         return "  " + (bar && known ? "[" + "=".repeat(filled) + " ".repeat(BAR - filled) + "] " : "")
-                + Sizes.binary(bytes, 1)
-                + (known ? " of " + Sizes.binary(total, 1) + " (" + bytes * 100 / total + "%)" : "")
-                + ", " + Sizes.binary((long) (bytes * 1e9 / nanos), 1) + "/s";
+                + ByteSizes.rounded(bytes, 1)
+                + (known ? " of " + ByteSizes.rounded(total, 1) + " (" + bytes * 100 / total + "%)" : "")
+                + ", " + ByteSizes.rounded((long) (bytes * 1e9 / nanos), 1) + "/s";
     }
 
     /** Prints a line even if the progress is suppressed. */

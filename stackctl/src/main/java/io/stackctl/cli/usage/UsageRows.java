@@ -1,13 +1,13 @@
 package io.stackctl.cli.usage;
 
-import io.stackctl.cli.client.ServiceState;
+import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cli.listing.RowBuilder;
-import io.stackctl.cli.listing.Sizes;
 import io.stackctl.cli.output.Layout;
 import io.stackctl.cli.usage.TopCommand.By;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Task;
 import io.stackctl.template.Value;
+import io.stackctl.text.ByteSizes;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -89,12 +89,12 @@ final class UsageRows {
     }
 
     private static Value.Struct row(String name, Sum sum) {
-        var memory = Sizes.binary(sum.memory, 1);
+        var memory = ByteSizes.rounded(sum.memory, 1);
         return new RowBuilder()
                 .put("Name", name)
                 .put("Node", sum.nodes.size() == 1 ? sum.nodes.iterator().next() : sum.nodes.size() + " nodes")
                 .put("CPUPerc", String.format(Locale.ROOT, "%.1f%%", 100 * sum.processor))
-                .put("MemUsage", sum.limit == 0 ? memory : memory + " / " + Sizes.binary(sum.limit, 1))
+                .put("MemUsage", sum.limit == 0 ? memory : memory + " / " + ByteSizes.rounded(sum.limit, 1))
                 .put("Tasks", Integer.toString(sum.tasks))
                 .row();
     }

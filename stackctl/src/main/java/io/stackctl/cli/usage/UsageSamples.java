@@ -1,11 +1,11 @@
 package io.stackctl.cli.usage;
 
 import io.stackctl.cli.client.ClusterClient;
-import io.stackctl.cli.client.ClusterException;
 import io.stackctl.cli.client.ContainerClient;
 import io.stackctl.cli.client.RemoteCommand;
 import io.stackctl.cli.client.RemoteCommand.Output;
-import io.stackctl.cli.client.ServiceState;
+import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.TaskId;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.stackctl.cli.wait;
 
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.StackFeed;
-import io.stackctl.cli.client.StackStatus;
+import io.stackctl.cli.client.state.StackStatus;
 import io.stackctl.cli.progress.Expectation;
 import io.stackctl.cli.progress.ProgressEvent;
 import io.stackctl.cli.progress.StackView;

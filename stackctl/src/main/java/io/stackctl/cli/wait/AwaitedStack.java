@@ -1,9 +1,9 @@
 package io.stackctl.cli.wait;
 
 import io.stackctl.cli.client.ClusterClient;
-import io.stackctl.cli.client.ClusterException;
 import io.stackctl.cli.client.StackFeed;
-import io.stackctl.cli.client.StackStatus;
+import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.client.state.StackStatus;
 import io.stackctl.cli.output.Durations;
 import io.stackctl.cli.progress.Expectation;
 import io.stackctl.cli.progress.ProgressEvent;

@@ -1,13 +1,13 @@
 package io.stackctl.cli.wait;
 
 import io.stackctl.cli.client.ClusterClient;
-import io.stackctl.cli.client.ClusterException;
-import io.stackctl.cli.client.ServiceState;
 import io.stackctl.cli.client.StackFeed;
-import io.stackctl.cli.client.StackStatus;
-import io.stackctl.cli.command.CommandContext;
-import io.stackctl.cli.command.ExitCode;
-import io.stackctl.cli.command.Interruption;
+import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.client.state.ServiceState;
+import io.stackctl.cli.client.state.StackStatus;
+import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.ExitCode;
+import io.stackctl.cli.framework.Interruption;
 import io.stackctl.cli.listing.NodeConditions;
 import io.stackctl.cli.listing.OutOfSyncNodes;
 import io.stackctl.cli.output.Durations;

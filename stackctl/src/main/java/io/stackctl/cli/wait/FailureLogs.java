@@ -1,8 +1,8 @@
 package io.stackctl.cli.wait;
 
 import io.stackctl.cli.client.ClusterClient;
-import io.stackctl.cli.client.ClusterException;
 import io.stackctl.cli.client.Requests;
+import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.progress.Limits;
 import io.stackctl.cli.progress.ProgressEvent;
 import io.stackctl.cli.progress.TaskDescriptions;

@@ -1,10 +1,10 @@
 package io.stackctl.cli.wait;
 
 import io.stackctl.cli.ci.SourceLocation;
-import io.stackctl.cli.command.CommandContext;
-import io.stackctl.cli.command.Limits;
-import io.stackctl.cli.command.ProgressChoice;
-import io.stackctl.cli.command.TerminalWidth;
+import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.Limits;
+import io.stackctl.cli.framework.ProgressChoice;
+import io.stackctl.cli.framework.TerminalWidth;
 import io.stackctl.cli.progress.ProgressPrinter;
 import io.stackctl.cli.progress.ProgressPrinters;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package io.stackctl.cli.compose;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.stackctl.cli.command.CommandException;
+import io.stackctl.cli.framework.CommandException;
 import io.stackctl.compose.ComposeLoader;
 import io.stackctl.compose.Environment;
 import io.stackctl.compose.Reading;

@@ -8,7 +8,7 @@ import static io.stackctl.cli.Samples.status;
 import static io.stackctl.cli.Samples.task;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stackctl.cli.client.StackStatus;
+import io.stackctl.cli.client.state.StackStatus;
 import io.stackctl.cluster.Birth;
 import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Phase;

@@ -4,7 +4,7 @@ import static io.stackctl.cli.Samples.service;
 import static io.stackctl.cli.Samples.task;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stackctl.cli.client.ServiceState;
+import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Task;

@@ -12,8 +12,8 @@ import static io.stackctl.cli.Samples.taskOn;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cli.Samples;
-import io.stackctl.cli.client.ServiceState;
-import io.stackctl.cli.client.StackStatus;
+import io.stackctl.cli.client.state.ServiceState;
+import io.stackctl.cli.client.state.StackStatus;
 import io.stackctl.cluster.Birth;
 import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Node;

@@ -3,10 +3,10 @@ package io.stackctl.cli.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.stackctl.cli.command.CommandContext;
-import io.stackctl.cli.command.CommandException;
-import io.stackctl.cli.command.GlobalOptions;
-import io.stackctl.cli.command.Terminal;
+import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.CommandException;
+import io.stackctl.cli.framework.GlobalOptions;
+import io.stackctl.cli.framework.Terminal;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -20,7 +20,7 @@ import io.stackctl.node.agent.task.TaskSockets;
 import io.stackctl.node.docker.engine.DockerRuntime;
 import io.stackctl.node.docker.mount.SecretFiles;
 import io.stackctl.node.limits.AgentLimits;
-import io.stackctl.node.volume.UsedVolumes;
+import io.stackctl.node.volume.files.UsedVolumes;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;

@@ -31,7 +31,7 @@ import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.docker.engine.DockerRuntime;
 import io.stackctl.node.docker.mount.SecretFiles;
 import io.stackctl.node.docker.mount.TmpfsMount;
-import io.stackctl.node.volume.UsedVolumes;
+import io.stackctl.node.volume.files.UsedVolumes;
 import io.stackctl.spec.Command;
 import io.stackctl.spec.FileReference;
 import io.stackctl.view.AssignedFile.ContentKey;

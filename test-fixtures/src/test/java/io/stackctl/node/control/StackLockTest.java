@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.grpc.StatusRuntimeException;
 import io.stackctl.cli.client.ClusterClient;
-import io.stackctl.cli.client.ClusterException;
 import io.stackctl.cli.client.StackLock;
+import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.fixtures.Await;
 import io.stackctl.wire.LockHolder;
 import io.stackctl.wire.ProblemTrailer;

@@ -1,7 +1,7 @@
 package io.stackctl.node.agent.condition;
 
-import io.stackctl.node.agent.probe.ProbeLimits;
-import io.stackctl.node.control.loop.ProbeResult;
+import io.stackctl.node.probe.ProbeLimits;
+import io.stackctl.node.probe.ProbeResult;
 import io.stackctl.node.trust.PeerAddress;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.view.Transit;

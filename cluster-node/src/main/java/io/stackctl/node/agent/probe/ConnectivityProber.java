@@ -1,7 +1,8 @@
 package io.stackctl.node.agent.probe;
 
 import io.stackctl.cluster.NodeId;
-import io.stackctl.node.control.loop.ProbeResult;
+import io.stackctl.node.probe.ProbeLimits;
+import io.stackctl.node.probe.ProbeResult;
 import io.stackctl.node.trust.PeerAddress;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.wire.proto.EncryptedPathMessage;

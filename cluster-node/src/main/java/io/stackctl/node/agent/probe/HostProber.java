@@ -1,6 +1,7 @@
 package io.stackctl.node.agent.probe;
 
-import io.stackctl.node.dataplane.rules.FirewallFaults;
+import io.stackctl.node.probe.FirewallFaults;
+import io.stackctl.node.probe.ProbeLimits;
 import io.stackctl.spec.PortSpec;
 import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.PortCodec;

@@ -1,5 +1,6 @@
 package io.stackctl.node.agent.probe;
 
+import io.stackctl.node.probe.ProbeLimits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;

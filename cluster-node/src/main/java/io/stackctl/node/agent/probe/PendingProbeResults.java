@@ -1,5 +1,6 @@
 package io.stackctl.node.agent.probe;
 
+import io.stackctl.node.probe.ProbeLimits;
 import io.stackctl.wire.proto.AgentMessage;
 import io.stackctl.wire.proto.ManagerMessage;
 import java.util.LinkedHashMap;

@@ -6,7 +6,7 @@ import io.stackctl.node.docker.EngineVolumes;
 import io.stackctl.node.docker.Labels;
 import io.stackctl.node.docker.LocalImage;
 import io.stackctl.node.docker.RuntimeFailure;
-import io.stackctl.node.volume.VolumeDirectory;
+import io.stackctl.node.volume.files.VolumeDirectory;
 import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.MountSpec;

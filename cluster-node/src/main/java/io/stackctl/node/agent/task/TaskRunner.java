@@ -5,7 +5,6 @@ import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Status;
 import io.stackctl.cluster.TaskKey;
 import io.stackctl.node.agent.task.Inbox.Instructions;
-import io.stackctl.node.agent.thread.RetryBackoff;
 import io.stackctl.node.docker.ContainerState;
 import io.stackctl.node.docker.ContainerState.Condition;
 import io.stackctl.node.docker.RuntimeFailure;
@@ -13,6 +12,7 @@ import io.stackctl.node.docker.RuntimeFailure.Kind;
 import io.stackctl.node.limits.AgentLimits;
 import io.stackctl.spec.project.ProjectLifecycle;
 import io.stackctl.view.TaskAssignment;
+import io.stackctl.wire.retry.Backoff;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -31,7 +31,7 @@ public final class TaskRunner implements Runnable {
     private final Runnable onRemoved;
     private final Inbox inbox;
     private final Preparation preparation;
-    private final RetryBackoff pauses;
+    private final Backoff pauses;
     private final EngineOutage outage;
     private final ListeningPortCheck listening;
     private final StaleImageCheck movedName;

@@ -2,15 +2,15 @@ package io.stackctl.node.agent.task;
 
 import io.stackctl.node.agent.lease.Leases;
 import io.stackctl.node.agent.process.Processes;
-import io.stackctl.node.agent.thread.RetryBackoff;
 import io.stackctl.node.docker.ContainerRuntime;
 import io.stackctl.node.docker.Owner;
-import io.stackctl.node.docker.image.Images;
 import io.stackctl.node.docker.mount.SecretFiles;
+import io.stackctl.node.image.engine.Images;
 import io.stackctl.node.limits.AgentLimits;
 import io.stackctl.node.limits.FairLimit;
 import io.stackctl.node.limits.Limits;
-import io.stackctl.node.volume.UsedVolumes;
+import io.stackctl.node.volume.files.UsedVolumes;
+import io.stackctl.wire.retry.Backoff;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -48,8 +48,8 @@ public record TaskRunnerContext(
         public static final Retry USUAL =
                 new Retry(AgentLimits.ENGINE_TRIES, Limits.ENGINE_RETRY_FIRST, Limits.ENGINE_RETRY_LONGEST);
 
-        RetryBackoff pauses() {
-            return new RetryBackoff(first, longest);
+        Backoff pauses() {
+            return new Backoff(first, longest);
         }
     }
 }

@@ -8,6 +8,8 @@ import io.stackctl.node.control.request.Lookup;
 import io.stackctl.node.control.request.PlanRefusals;
 import io.stackctl.node.control.request.StackRequests;
 import io.stackctl.node.control.rpc.Replies;
+import io.stackctl.node.image.manager.ImageDigests;
+import io.stackctl.node.image.manager.UncheckedImages;
 import io.stackctl.node.trust.AuditLog;
 import io.stackctl.node.trust.Principal;
 import io.stackctl.plan.ObjectKind;

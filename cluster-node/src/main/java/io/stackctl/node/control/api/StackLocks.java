@@ -2,7 +2,7 @@ package io.stackctl.node.control.api;
 
 import io.grpc.Status;
 import io.grpc.StatusException;
-import io.stackctl.node.control.loop.Refusal;
+import io.stackctl.node.control.loop.RequestError;
 import io.stackctl.node.control.rpc.Replies;
 import io.stackctl.wire.LockHolder;
 import java.time.Duration;
@@ -95,8 +95,8 @@ public final class StackLocks {
                 return takeOver(earlier, stacks);
             }
             if (claims.size() >= StackLockLimits.CLAIMS) {
-                throw Replies.refused(Refusal.of(
-                        Refusal.Kind.LOCKED, "too many clients are waiting for locks (" + claims.size() + ")"));
+                throw Replies.refused(RequestError.of(
+                        RequestError.Kind.LOCKED, "too many clients are waiting for locks (" + claims.size() + ")"));
             }
             var claim = new Claim(token, ++calls, stacks, who, what, clock.instant());
             add(claim);
@@ -183,7 +183,7 @@ public final class StackLocks {
             var holder = blockingHolder(momentary);
             if (holder.isPresent()) {
                 throw Replies.refused(
-                        Refusal.of(Refusal.Kind.LOCKED, holder.get().toString()));
+                        RequestError.of(RequestError.Kind.LOCKED, holder.get().toString()));
             }
             add(momentary);
             return () -> end(momentary);

@@ -1,5 +1,6 @@
 package io.stackctl.node.control.containment;
 
+import io.stackctl.node.metrics.Activity;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Function;

@@ -1,5 +1,6 @@
 package io.stackctl.node.control.containment;
 
+import io.stackctl.node.metrics.Activity;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.EnumMap;

@@ -4,6 +4,7 @@ import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.Workload;
+import io.stackctl.node.metrics.Activity;
 import io.stackctl.view.PartialPictures;
 import io.stackctl.view.Pictures;
 import io.stackctl.view.ViewGuard;

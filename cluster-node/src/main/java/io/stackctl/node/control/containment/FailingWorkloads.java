@@ -1,6 +1,7 @@
 package io.stackctl.node.control.containment;
 
 import io.stackctl.cluster.Workload;
+import io.stackctl.node.metrics.Activity;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;

@@ -7,6 +7,7 @@ import io.stackctl.cluster.Quarantine;
 import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.Table;
 import io.stackctl.cluster.Workload;
+import io.stackctl.node.metrics.Activity;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -5,10 +5,10 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Transaction;
 import io.stackctl.event.ClusterEvent;
 import io.stackctl.event.ClusterEvents;
-import io.stackctl.node.control.containment.Activity;
 import io.stackctl.node.control.containment.AffectedWorkloads;
 import io.stackctl.node.control.containment.Bug;
 import io.stackctl.node.control.containment.Quarantines;
+import io.stackctl.node.metrics.Activity;
 import java.util.ArrayList;
 import java.util.List;
 

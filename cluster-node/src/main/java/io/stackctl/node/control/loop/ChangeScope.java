@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 final class ChangeScope {
     private ChangeScope() {}
 
-    static Optional<Refusal> refusal(Principal principal, ClusterState before, List<Change> changes) {
+    static Optional<RequestError> refusal(Principal principal, ClusterState before, List<Change> changes) {
         if (principal.grant().isAdmin()) {
             return Optional.empty();
         }
@@ -32,7 +32,7 @@ final class ChangeScope {
                 .flatMap(Optional::stream)
                 .filter(stack -> !principal.grant().covers(stack))
                 .findFirst()
-                .map(stack -> Refusal.of(Refusal.Kind.DENIED, principal.deniedStack(stack)));
+                .map(stack -> RequestError.of(RequestError.Kind.DENIED, principal.deniedStack(stack)));
     }
 
     /** Returns the stack of the changed object; empty if the object is not in the state, or is created on behalf of all stacks. */

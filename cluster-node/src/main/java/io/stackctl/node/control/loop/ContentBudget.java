@@ -30,7 +30,7 @@ public record ContentBudget(long bytes) {
     }
 
     /** Returns a refusal if the changes would exceed the budget. */
-    Optional<Refusal> refusal(ClusterState state, List<Change> changes) {
+    Optional<RequestError> refusal(ClusterState state, List<Change> changes) {
         long added = changes.stream().mapToLong(ContentBudget::size).sum();
         if (added == 0) {
             return Optional.empty();
@@ -45,8 +45,8 @@ public record ContentBudget(long bytes) {
                 .orElse("the managers have");
         var subject =
                 smallest.map(manager -> "the daemon on " + manager.hostname()).orElse("the managers");
-        return Optional.of(Refusal.of(
-                Refusal.Kind.INVALID,
+        return Optional.of(RequestError.of(
+                RequestError.Kind.INVALID,
                 "the swarm's secrets and configs would use " + wanted / MEBIBYTE + " MiB, but " + who
                         + " room for only " + room / MEBIBYTE + " MiB: remove unused secrets or configs, or give "
                         + subject + " " + MORE_MEMORY));

@@ -6,11 +6,11 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Status;
 import io.stackctl.cluster.TaskKey;
 import io.stackctl.cluster.Workload;
-import io.stackctl.node.control.containment.Activity;
 import io.stackctl.node.control.containment.Bug;
 import io.stackctl.node.control.containment.FailingWorkloads;
 import io.stackctl.node.control.containment.Quarantines;
 import io.stackctl.node.limits.NodeLimits;
+import io.stackctl.node.metrics.Activity;
 import io.stackctl.node.metrics.DurationHistogram;
 import io.stackctl.node.store.ProposalOutcome;
 import io.stackctl.node.store.Store;
@@ -359,7 +359,7 @@ final class Leadership {
                     "the Raft log rejected the request \"{}\": {}",
                     submission.request().reason(),
                     why);
-            RequestPlanner.refuse(submission, Refusal.of(Refusal.Kind.INVALID, why));
+            RequestPlanner.refuse(submission, RequestError.of(RequestError.Kind.INVALID, why));
             return;
         }
         if (message instanceof Message.OfNode text) {

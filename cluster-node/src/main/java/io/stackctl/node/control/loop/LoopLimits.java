@@ -26,7 +26,4 @@ public final class LoopLimits {
 
     /** How long to wait for a daemon to return when its port refuses connections, which shows that the host is up. */
     public static final Duration DAEMON_GRACE = Duration.ofSeconds(30);
-
-    /** How long a probe of a node's port may take before the host counts as unreachable. */
-    public static final Duration PROBE = Duration.ofSeconds(1);
 }

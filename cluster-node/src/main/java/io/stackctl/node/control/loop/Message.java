@@ -5,6 +5,7 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.Status;
 import io.stackctl.cluster.TaskKey;
+import io.stackctl.node.probe.ProbeResult;
 import io.stackctl.node.trust.Principal;
 import io.stackctl.wire.ConditionReport;
 import java.time.Duration;

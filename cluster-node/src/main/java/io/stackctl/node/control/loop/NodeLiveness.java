@@ -7,6 +7,7 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Revision;
 import io.stackctl.node.limits.Limits;
 import io.stackctl.node.limits.NodeLimits;
+import io.stackctl.node.probe.ProbeResult;
 import io.stackctl.reconcile.Observed;
 import java.time.Duration;
 import java.time.Instant;

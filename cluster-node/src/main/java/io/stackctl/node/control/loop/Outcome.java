@@ -4,7 +4,7 @@ package io.stackctl.node.control.loop;
 public sealed interface Outcome<T> {
     record Done<T>(T reply) implements Outcome<T> {}
 
-    record Refused<T>(Refusal refusal) implements Outcome<T> {}
+    record Refused<T>(RequestError refusal) implements Outcome<T> {}
 
     /** This manager is not the leader, and nothing was changed. Retry here or on another manager. */
     record NotLeader<T>() implements Outcome<T> {}

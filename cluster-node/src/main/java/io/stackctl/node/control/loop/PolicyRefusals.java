@@ -22,11 +22,11 @@ public final class PolicyRefusals {
     private PolicyRefusals() {}
 
     /** Checks the changes of a request against the caller's stacks, and then against the policy. */
-    public static Optional<Refusal> ofRequest(Principal principal, ClusterState before, List<Change> changes) {
+    public static Optional<RequestError> ofRequest(Principal principal, ClusterState before, List<Change> changes) {
         return ChangeScope.refusal(principal, before, changes).or(() -> ofChanges(principal.grant(), before, changes));
     }
 
-    public static Optional<Refusal> ofChanges(Grant grant, ClusterState before, List<Change> changes) {
+    public static Optional<RequestError> ofChanges(Grant grant, ClusterState before, List<Change> changes) {
         return grant.role() == Grant.Role.DEPLOY
                 ? refusal(
                         "the deploy role does not permit these settings; nothing was changed",
@@ -35,7 +35,7 @@ public final class PolicyRefusals {
     }
 
     /** For running a command or copying files in a container with this spec. */
-    public static Optional<Refusal> ofAccess(Grant grant, ClusterState state, ServiceSpec spec) {
+    public static Optional<RequestError> ofAccess(Grant grant, ClusterState state, ServiceSpec spec) {
         return grant.role() == Grant.Role.DEPLOY
                 ? refusal(
                         "the deploy role cannot access a container with settings that it may not deploy",
@@ -43,15 +43,15 @@ public final class PolicyRefusals {
                 : Optional.empty();
     }
 
-    private static Optional<Refusal> refusal(String why, List<Violation> all) {
+    private static Optional<RequestError> refusal(String why, List<Violation> all) {
         if (all.isEmpty()) {
             return Optional.empty();
         }
         var reported =
                 all.stream().limit(REPORTED).map(PolicyRefusals::shortened).toList();
         var count = all.size() > REPORTED ? " (showing " + REPORTED + " of " + all.size() + ")" : "";
-        return Optional.of(new Refusal(
-                Refusal.Kind.DENIED,
+        return Optional.of(new RequestError(
+                RequestError.Kind.DENIED,
                 "Permission denied: " + why + count,
                 reported.stream().map(Violation::text).toList(),
                 reported));

@@ -36,6 +36,6 @@ public interface Request<T> {
         record Accepted<T>(List<Change> changes, Function<Revision, T> reply) implements Planned<T> {}
 
         /** The request is rejected, and nothing changes. */
-        record Refused<T>(Refusal refusal) implements Planned<T> {}
+        record Refused<T>(RequestError refusal) implements Planned<T> {}
     }
 }

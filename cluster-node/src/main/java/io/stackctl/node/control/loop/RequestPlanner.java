@@ -5,10 +5,10 @@ import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.Workload;
-import io.stackctl.node.control.containment.Activity;
 import io.stackctl.node.control.containment.AffectedWorkloads;
 import io.stackctl.node.control.containment.Bug;
 import io.stackctl.node.control.containment.Quarantines;
+import io.stackctl.node.metrics.Activity;
 import io.stackctl.node.trust.AuditLog;
 import io.stackctl.plan.ImageCatalog;
 import io.stackctl.policy.SpecPolicy;
@@ -39,7 +39,7 @@ final class RequestPlanner {
 
     <T> void plan(Message.Submission<T> submission, LoopIteration iteration, Request.Context context) {
         if (safeMode.filter(mode -> !mode.permits(submission.request())).isPresent()) {
-            refuse(submission, Refusal.of(Refusal.Kind.CONFLICT, SAFE_MODE));
+            refuse(submission, RequestError.of(RequestError.Kind.CONFLICT, SAFE_MODE));
             return;
         }
         Bug.in(() -> add(submission, iteration, context))
@@ -54,7 +54,7 @@ final class RequestPlanner {
                 PolicyRefusals.ofRequest(submission.principal(), iteration.draft(), changes)
                         .or(() -> budget.refusal(iteration.draft(), changes))
                         .or(() -> ImageCatalog.refusal(iteration.draft(), changes)
-                                .map(why -> Refusal.of(Refusal.Kind.INVALID, why)))
+                                .map(why -> RequestError.of(RequestError.Kind.INVALID, why)))
                         .ifPresentOrElse(
                                 refusal -> refuse(submission, refusal),
                                 () -> accept(submission, iteration, changes, reply));
@@ -102,7 +102,7 @@ final class RequestPlanner {
 
     private void fail(Message.Submission<?> submission, String effect, Bug bug) {
         quarantines.record(Activity.REQUEST, reason(submission), bug);
-        refuse(submission, Refusal.of(Refusal.Kind.INTERNAL, effect + ": " + bug.forClient()));
+        refuse(submission, RequestError.of(RequestError.Kind.INTERNAL, effect + ": " + bug.forClient()));
     }
 
     private static String reason(Message.Submission<?> submission) {
@@ -111,7 +111,7 @@ final class RequestPlanner {
                 _ -> submission.request().getClass().getSimpleName());
     }
 
-    static <T> void refuse(Message.Submission<T> submission, Refusal refusal) {
+    static <T> void refuse(Message.Submission<T> submission, RequestError refusal) {
         if (!submission.principal().name().isEmpty()) {
             AuditLog.refused(submission.principal().name(), reason(submission), refusal.auditText());
         }

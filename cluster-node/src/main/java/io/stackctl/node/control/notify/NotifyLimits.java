@@ -1,5 +1,6 @@
 package io.stackctl.node.control.notify;
 
+import io.stackctl.wire.retry.Backoff;
 import java.time.Duration;
 
 /**
@@ -21,7 +22,6 @@ record NotifyLimits(Duration poll, Duration post, Duration firstRetry) {
 
     /** The pause after that many failed attempts. */
     Duration retry(int failures) {
-        var pause = firstRetry.multipliedBy(1L << Math.clamp(failures - 1L, 0, 20));
-        return pause.compareTo(LONGEST_RETRY) < 0 ? pause : LONGEST_RETRY;
+        return new Backoff(firstRetry, LONGEST_RETRY).after(failures);
     }
 }

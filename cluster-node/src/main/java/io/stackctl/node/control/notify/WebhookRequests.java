@@ -6,8 +6,8 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Ids;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.Webhook;
-import io.stackctl.node.control.loop.Refusal;
 import io.stackctl.node.control.loop.Request;
+import io.stackctl.node.control.loop.RequestError;
 import java.util.List;
 import java.util.function.BiFunction;
 
@@ -25,26 +25,26 @@ final class WebhookRequests {
         public Planned<Boolean> plan(ClusterState state, Context context) {
             if (state.settings().format() < Webhook.FORMAT) {
                 return refused(
-                        Refusal.Kind.CONFLICT,
+                        RequestError.Kind.CONFLICT,
                         "webhooks need a newer version on every manager; upgrade all managers first");
             }
             if (state.webhooks().contains(webhook.name())) {
                 return refused(
-                        Refusal.Kind.ALREADY_EXISTS,
+                        RequestError.Kind.ALREADY_EXISTS,
                         "webhook " + webhook.name() + " already exists; to replace it, first run: stackctl notify rm "
                                 + webhook.name());
             }
             if (state.webhooks().size() >= NotifyLimits.WEBHOOKS) {
                 return refused(
-                        Refusal.Kind.CONFLICT,
+                        RequestError.Kind.CONFLICT,
                         "the limit of " + NotifyLimits.WEBHOOKS
                                 + " webhooks has been reached; remove some with: stackctl notify rm");
             }
             return new Planned.Accepted<>(List.of(new Change.PutWebhook(webhook)), _ -> true);
         }
 
-        private static Planned<Boolean> refused(Refusal.Kind kind, String sentence) {
-            return new Planned.Refused<>(Refusal.of(kind, sentence));
+        private static Planned<Boolean> refused(RequestError.Kind kind, String sentence) {
+            return new Planned.Refused<>(RequestError.of(kind, sentence));
         }
 
         @Override

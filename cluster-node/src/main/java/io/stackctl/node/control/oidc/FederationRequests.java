@@ -8,8 +8,8 @@ import io.stackctl.cluster.Grant;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.Trust;
 import io.stackctl.cluster.TrustRule;
-import io.stackctl.node.control.loop.Refusal;
 import io.stackctl.node.control.loop.Request;
+import io.stackctl.node.control.loop.RequestError;
 import io.stackctl.node.control.request.ClientCertificateRequests;
 import java.time.Instant;
 import java.util.List;
@@ -30,29 +30,29 @@ final class FederationRequests {
         @Override
         public Planned<Boolean> plan(ClusterState state, Context context) {
             if (state.trust().isEmpty()) {
-                return refused(Refusal.Kind.CONFLICT, "this cluster has no certificates yet");
+                return refused(RequestError.Kind.CONFLICT, "this cluster has no certificates yet");
             }
             if (state.settings().format() < Grant.FORMAT) {
                 return refused(
-                        Refusal.Kind.CONFLICT,
+                        RequestError.Kind.CONFLICT,
                         "trust rules need a newer version on every manager; upgrade all managers first");
             }
             if (rule.restrictsTrigger() && state.settings().format() < TrustRule.TRIGGER_FORMAT) {
                 return refused(
-                        Refusal.Kind.CONFLICT,
+                        RequestError.Kind.CONFLICT,
                         "--event and --workflow need a newer version on every manager; upgrade all managers first");
             }
             var trust = state.trust().get();
             var rules = trust.federation().rules();
             if (rules.stream().anyMatch(other -> other.name().equals(rule.name()))) {
                 return refused(
-                        Refusal.Kind.ALREADY_EXISTS,
+                        RequestError.Kind.ALREADY_EXISTS,
                         "trust rule " + rule.name()
                                 + " already exists; to replace it, first run: stackctl swarm trust rm " + rule.name());
             }
             if (rules.size() >= OidcLimits.RULES) {
                 return refused(
-                        Refusal.Kind.CONFLICT,
+                        RequestError.Kind.CONFLICT,
                         "the limit of " + OidcLimits.RULES
                                 + " trust rules has been reached; remove some with: stackctl swarm trust rm");
             }
@@ -117,24 +117,25 @@ final class FederationRequests {
         public Planned<Boolean> plan(ClusterState state, Context context) {
             var federation = state.trust().map(Trust::federation).orElse(Federation.NONE);
             if (!federation.rules().contains(rule)) {
-                return refused(Refusal.Kind.DENIED, "Permission denied: trust rule " + rule.name() + " was removed");
+                return refused(
+                        RequestError.Kind.DENIED, "Permission denied: trust rule " + rule.name() + " was removed");
             }
             // The token may have expired since it was verified, and the record of its use with it.
             if (!context.now().isBefore(usableUntil)) {
                 return refused(
-                        Refusal.Kind.DENIED,
+                        RequestError.Kind.DENIED,
                         "Permission denied: the token has just expired; log in earlier in the job");
             }
             if (federation.exchanges().stream().anyMatch(used -> used.token().equals(exchange.token()))) {
                 return refused(
-                        Refusal.Kind.DENIED,
+                        RequestError.Kind.DENIED,
                         "Permission denied: the token was already used; log in once per token, and keep the certificate for the rest of the job");
             }
             var current = federation.exchangesAt(context.now());
             var full = limitReached(state.trust().orElseThrow(), current, context);
             if (full.isPresent()) {
                 return refused(
-                        Refusal.Kind.CONFLICT,
+                        RequestError.Kind.CONFLICT,
                         "the limit of " + full.get()
                                 + " has been reached; try again later, or give the rule a shorter --valid");
             }
@@ -181,7 +182,7 @@ final class FederationRequests {
         return new Request.Planned.Accepted<>(List.of(new Change.PutTrust(trust)), _ -> true);
     }
 
-    private static Request.Planned<Boolean> refused(Refusal.Kind kind, String sentence) {
-        return new Request.Planned.Refused<>(Refusal.of(kind, sentence));
+    private static Request.Planned<Boolean> refused(RequestError.Kind kind, String sentence) {
+        return new Request.Planned.Refused<>(RequestError.of(kind, sentence));
     }
 }

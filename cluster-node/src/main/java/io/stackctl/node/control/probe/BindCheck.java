@@ -4,7 +4,7 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Phase;
-import io.stackctl.node.control.loop.Refusal;
+import io.stackctl.node.control.loop.RequestError;
 import io.stackctl.node.control.request.Lookup;
 import io.stackctl.schedule.Constraints;
 import io.stackctl.spec.DockerSocket;
@@ -45,11 +45,11 @@ public final class BindCheck {
     public record Findings(List<String> impossible, List<String> partial) {
         public static final Findings NONE = new Findings(List.of(), List.of());
 
-        public Optional<Refusal> refusal() {
+        public Optional<RequestError> refusal() {
             return impossible.isEmpty()
                     ? Optional.empty()
-                    : Optional.of(
-                            Refusal.of(Refusal.Kind.CANNOT_BE_PLACED, String.join("\n", impossible) + "\n" + REMEDY));
+                    : Optional.of(RequestError.of(
+                            RequestError.Kind.CANNOT_BE_PLACED, String.join("\n", impossible) + "\n" + REMEDY));
         }
     }
 

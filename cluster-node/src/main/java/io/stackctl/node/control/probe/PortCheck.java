@@ -5,7 +5,7 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.RequestId;
-import io.stackctl.node.control.loop.Refusal;
+import io.stackctl.node.control.loop.RequestError;
 import io.stackctl.node.control.rpc.Replies;
 import io.stackctl.spec.PortSpec;
 import io.stackctl.spec.ServiceSpec;
@@ -87,7 +87,7 @@ public final class PortCheck {
                 .toList();
         if (!conflicts.isEmpty()) {
             throw Replies.refused(
-                    Refusal.of(Refusal.Kind.CONFLICT, String.join("\n", first(conflicts)) + "\n" + REMEDY));
+                    RequestError.of(RequestError.Kind.CONFLICT, String.join("\n", first(conflicts)) + "\n" + REMEDY));
         }
         return first(taken.stream()
                 .map(one -> one.text() + "; on that node, the program keeps the port")

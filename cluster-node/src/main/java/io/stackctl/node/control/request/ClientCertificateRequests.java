@@ -7,8 +7,8 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Grant;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.Trust;
-import io.stackctl.node.control.loop.Refusal;
 import io.stackctl.node.control.loop.Request;
+import io.stackctl.node.control.loop.RequestError;
 import io.stackctl.node.limits.ClientLimits;
 import io.stackctl.node.trust.JoinToken;
 import io.stackctl.policy.Permission;
@@ -35,11 +35,11 @@ public final class ClientCertificateRequests {
         public Planned<Boolean> plan(ClusterState state, Context context) {
             var trust = state.trust();
             if (trust.isEmpty()) {
-                return refused(Refusal.Kind.CONFLICT, "this cluster has no certificates yet");
+                return refused(RequestError.Kind.CONFLICT, "this cluster has no certificates yet");
             }
             if (!outlives(client, trust.get())) {
                 return refused(
-                        Refusal.Kind.CONFLICT,
+                        RequestError.Kind.CONFLICT,
                         "the swarm's root certificate is being rotated; request the certificate again");
             }
             var refusal = refusal(client.grant(), state).or(() -> tooMany(trust.get(), context));
@@ -49,8 +49,8 @@ public final class ClientCertificateRequests {
                             List.of(new Change.PutTrust(with(trust.get(), client, context))), _ -> true);
         }
 
-        private static Planned<Boolean> refused(Refusal.Kind kind, String sentence) {
-            return new Planned.Refused<>(Refusal.of(kind, sentence));
+        private static Planned<Boolean> refused(RequestError.Kind kind, String sentence) {
+            return new Planned.Refused<>(RequestError.of(kind, sentence));
         }
 
         @Override
@@ -60,15 +60,15 @@ public final class ClientCertificateRequests {
     }
 
     /** Returns why the grant cannot be stored. */
-    static Optional<Refusal> refusal(Grant grant, ClusterState state) {
+    static Optional<RequestError> refusal(Grant grant, ClusterState state) {
         if (!grant.isAdmin() && state.settings().format() < Grant.FORMAT) {
-            return Optional.of(Refusal.of(
-                    Refusal.Kind.CONFLICT,
+            return Optional.of(RequestError.of(
+                    RequestError.Kind.CONFLICT,
                     "a manager of this cluster is too old to enforce roles: upgrade the daemon on all managers first"));
         }
         return grant.problem()
                 .or(() -> Permission.problem(grant.allowances()))
-                .map(problem -> Refusal.of(Refusal.Kind.INVALID, problem));
+                .map(problem -> RequestError.of(RequestError.Kind.INVALID, problem));
     }
 
     /** Replaces the grant of certificates, which are selected as in {@link Revoke}. */
@@ -100,11 +100,11 @@ public final class ClientCertificateRequests {
     }
 
     /** Returns a refusal if the certificate limit has been reached. */
-    static Optional<Refusal> tooMany(Trust trust, Request.Context context) {
+    static Optional<RequestError> tooMany(Trust trust, Request.Context context) {
         return holding(trust, context).size() < ClientLimits.CERTIFICATES
                 ? Optional.empty()
-                : Optional.of(Refusal.of(
-                        Refusal.Kind.CONFLICT,
+                : Optional.of(RequestError.of(
+                        RequestError.Kind.CONFLICT,
                         "the limit of " + ClientLimits.CERTIFICATES
                                 + " client certificates has been reached; revoke some with: stackctl swarm client rm"));
     }

@@ -8,8 +8,8 @@ import io.stackctl.cluster.Node;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.Trust;
-import io.stackctl.node.control.loop.Refusal;
 import io.stackctl.node.control.loop.Request;
+import io.stackctl.node.control.loop.RequestError;
 import io.stackctl.node.store.UnlockKey;
 import io.stackctl.plan.DataPathCheck;
 import io.stackctl.spec.Subnet;
@@ -82,7 +82,7 @@ public final class ClusterRequests {
                             .filter(_ -> (logRotation.orElse(false) || imageCleanup.orElse(false))
                                     && !state.settings().storesDiskLimits()));
             if (problem.isPresent()) {
-                return new Planned.Refused<>(Refusal.of(Refusal.Kind.INVALID, problem.get()));
+                return new Planned.Refused<>(RequestError.of(RequestError.Kind.INVALID, problem.get()));
             }
             var changes = new ArrayList<Change>();
             var settings = state.settings();
@@ -147,7 +147,7 @@ public final class ClusterRequests {
         public Planned<Boolean> plan(ClusterState state, Context context) {
             if (state.trust().flatMap(Trust::unlockKey).isEmpty()) {
                 return new Planned.Refused<>(
-                        Refusal.of(Refusal.Kind.CONFLICT, "cannot rotate because autolock is not turned on"));
+                        RequestError.of(RequestError.Kind.CONFLICT, "cannot rotate because autolock is not turned on"));
             }
             var trust = state.trust().get().withUnlockKey(Optional.of(sealed(state, fresh)));
             return new Planned.Accepted<>(List.of(new Change.PutTrust(trust)), _ -> true);
@@ -177,12 +177,12 @@ public final class ClusterRequests {
         public Planned<Revision> plan(ClusterState state, Context context) {
             var problem = problem(Optional.empty(), Optional.empty(), certificateLife);
             if (problem.isPresent()) {
-                return new Planned.Refused<>(Refusal.of(Refusal.Kind.INVALID, problem.get()));
+                return new Planned.Refused<>(RequestError.of(RequestError.Kind.INVALID, problem.get()));
             }
             var now = state.trust().orElse(before);
             if (!now.root().equals(before.root()) || !now.externals().equals(before.externals())) {
-                return new Planned.Refused<>(Refusal.of(
-                        Refusal.Kind.CONFLICT,
+                return new Planned.Refused<>(RequestError.of(
+                        RequestError.Kind.CONFLICT,
                         "the swarm's root certificate was changed concurrently; check it and try again"));
             }
             var tooMany = client.flatMap(_ -> ClientCertificateRequests.tooMany(now, context));
@@ -217,7 +217,7 @@ public final class ClusterRequests {
                     .<Planned<Boolean>>map(trust -> new Planned.Accepted<>(
                             List.of(new Change.PutTrust(trust.withSecret(role, secret))), _ -> true))
                     .orElseGet(() -> new Planned.Refused<>(
-                            Refusal.of(Refusal.Kind.CONFLICT, "this cluster has no join tokens yet")));
+                            RequestError.of(RequestError.Kind.CONFLICT, "this cluster has no join tokens yet")));
         }
 
         @Override

@@ -6,8 +6,8 @@ import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.RequestId;
-import io.stackctl.node.control.loop.Refusal;
 import io.stackctl.node.control.loop.Request;
+import io.stackctl.node.control.loop.RequestError;
 import io.stackctl.plan.ContentPlans;
 import io.stackctl.plan.ObjectKind;
 import io.stackctl.plan.PlanContext;
@@ -72,23 +72,23 @@ public final class ContentRequests {
             return Optional.empty();
         }
 
-        private Optional<Refusal> problem() {
+        private Optional<RequestError> problem() {
             if (name.length() > NAME_LENGTH || !NAME.matcher(name).matches()) {
-                return Optional.of(Refusal.of(
-                        Refusal.Kind.INVALID,
+                return Optional.of(RequestError.of(
+                        RequestError.Kind.INVALID,
                         "invalid name, only 64 [a-zA-Z0-9-_.] characters allowed, and the start and end character must"
                                 + " be [a-zA-Z0-9]"));
             }
             if (templating.isPresent() && !templating.get().equals(ContentVersion.GOLANG)) {
-                return Optional.of(Refusal.of(
-                        Refusal.Kind.INVALID,
+                return Optional.of(RequestError.of(
+                        RequestError.Kind.INVALID,
                         "unrecognized template type " + templating.get() + ": the only supported type is "
                                 + ContentVersion.GOLANG));
             }
             int limit = kind == ObjectKind.SECRET ? Limits.SECRET_BYTES : Limits.CONFIG_BYTES;
             if (content.size() == 0 || content.size() >= limit) {
-                return Optional.of(Refusal.of(
-                        Refusal.Kind.INVALID,
+                return Optional.of(RequestError.of(
+                        RequestError.Kind.INVALID,
                         kind.text() + " data must be larger than 0 and less than " + limit + " bytes"));
             }
             return Optional.empty();

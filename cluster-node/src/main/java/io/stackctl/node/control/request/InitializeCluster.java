@@ -9,8 +9,8 @@ import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.Trust;
-import io.stackctl.node.control.loop.Refusal;
 import io.stackctl.node.control.loop.Request;
+import io.stackctl.node.control.loop.RequestError;
 import io.stackctl.node.store.LogFormat;
 import io.stackctl.node.store.UnlockKey;
 import io.stackctl.spec.Immutable;
@@ -98,7 +98,7 @@ public record InitializeCluster(
     @Override
     public Planned<Boolean> plan(ClusterState state, Context context) {
         if (state.settings().id().isPresent()) {
-            return new Planned.Refused<>(Refusal.of(Refusal.Kind.ALREADY_EXISTS, ALREADY_MEMBER));
+            return new Planned.Refused<>(RequestError.of(RequestError.Kind.ALREADY_EXISTS, ALREADY_MEMBER));
         }
         var contentKey = ContentVault.newKey();
         var settings = new ClusterSettings(

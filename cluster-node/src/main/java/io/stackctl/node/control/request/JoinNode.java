@@ -7,8 +7,8 @@ import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.node.control.loop.ContentBudget;
-import io.stackctl.node.control.loop.Refusal;
 import io.stackctl.node.control.loop.Request;
+import io.stackctl.node.control.loop.RequestError;
 import io.stackctl.node.limits.NodeLimits;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Platform;
@@ -39,11 +39,11 @@ public record JoinNode(
     public Planned<Boolean> plan(ClusterState state, Context context) {
         if (state.nodes().contains(node)) {
             return new Planned.Refused<>(
-                    Refusal.of(Refusal.Kind.ALREADY_EXISTS, "node " + node + " has already joined"));
+                    RequestError.of(RequestError.Kind.ALREADY_EXISTS, "node " + node + " has already joined"));
         }
         if (state.nodes().size() >= NodeLimits.NODES) {
-            return new Planned.Refused<>(Refusal.of(
-                    Refusal.Kind.CONFLICT,
+            return new Planned.Refused<>(RequestError.of(
+                    RequestError.Kind.CONFLICT,
                     "the cluster has reached its limit of " + NodeLimits.NODES
                             + " nodes: remove unused nodes with \"stackctl node rm\", or join another cluster"));
         }
@@ -52,7 +52,7 @@ public record JoinNode(
         var tooSmall =
                 role == Node.Role.MANAGER ? ContentBudget.tooSmall(state, description) : Optional.<String>empty();
         if (tooSmall.isPresent()) {
-            return new Planned.Refused<>(Refusal.of(Refusal.Kind.CONFLICT, tooSmall.get()));
+            return new Planned.Refused<>(RequestError.of(RequestError.Kind.CONFLICT, tooSmall.get()));
         }
         var joined = new Node(
                 node,

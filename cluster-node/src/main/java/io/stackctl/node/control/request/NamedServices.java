@@ -3,7 +3,7 @@ package io.stackctl.node.control.request;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Stack;
-import io.stackctl.node.control.loop.Refusal;
+import io.stackctl.node.control.loop.RequestError;
 import io.stackctl.plan.ServiceOperations;
 import io.stackctl.view.StackPhase;
 import java.util.List;
@@ -20,18 +20,18 @@ public record NamedServices(String name, Optional<Stack> stack, List<Service> se
     }
 
     /** Returns a refusal if the name is unknown or ambiguous. */
-    static Optional<Refusal> problem(ClusterState state, String name) {
+    static Optional<RequestError> problem(ClusterState state, String name) {
         var stack = StackPhase.find(state, name, false);
         var named = Lookup.named(state, name);
         if (stack.isPresent() && named.isPresent() && !named.get().stack().equals(stack.map(Stack::id))) {
-            return Optional.of(Refusal.of(
-                    Refusal.Kind.INVALID,
+            return Optional.of(RequestError.of(
+                    RequestError.Kind.INVALID,
                     "\"" + name + "\" is the name of both a stack and a service: refer to the service by its ID, "
                             + named.get().id()));
         }
         return stack.isPresent() || Lookup.service(state, name).isPresent()
                 ? Optional.empty()
-                : Optional.of(Refusal.of(Refusal.Kind.NOT_FOUND, ServiceOperations.unknown(state, name)));
+                : Optional.of(RequestError.of(RequestError.Kind.NOT_FOUND, ServiceOperations.unknown(state, name)));
     }
 
     /** Resolves a name. The result has no services if the name is unknown. */

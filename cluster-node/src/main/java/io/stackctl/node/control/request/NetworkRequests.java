@@ -4,8 +4,8 @@ import io.stackctl.cluster.Answered;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.RequestId;
-import io.stackctl.node.control.loop.Refusal;
 import io.stackctl.node.control.loop.Request;
+import io.stackctl.node.control.loop.RequestError;
 import io.stackctl.plan.NetworkPlans;
 import io.stackctl.plan.PlanContext;
 import io.stackctl.spec.DnsName;
@@ -43,7 +43,7 @@ public final class NetworkRequests {
         }
 
         private static Planned<Optional<String>> invalid(String why) {
-            return new Planned.Refused<>(Refusal.of(Refusal.Kind.INVALID, why));
+            return new Planned.Refused<>(RequestError.of(RequestError.Kind.INVALID, why));
         }
 
         @Override

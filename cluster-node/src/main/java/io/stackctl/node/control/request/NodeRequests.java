@@ -10,8 +10,8 @@ import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.Trust;
 import io.stackctl.node.control.loop.ContentBudget;
 import io.stackctl.node.control.loop.LogFormatSelector;
-import io.stackctl.node.control.loop.Refusal;
 import io.stackctl.node.control.loop.Request;
+import io.stackctl.node.control.loop.RequestError;
 import io.stackctl.node.limits.DisasterLimits;
 import io.stackctl.node.trust.TrustLimits;
 import java.time.Duration;
@@ -35,15 +35,15 @@ public final class NodeRequests {
      */
     public record Changed(String id, boolean changed) {}
 
-    private static <T> Request.Planned<T> refused(Refusal.Kind kind, String sentence) {
-        return new Request.Planned.Refused<>(Refusal.of(kind, sentence));
+    private static <T> Request.Planned<T> refused(RequestError.Kind kind, String sentence) {
+        return new Request.Planned.Refused<>(RequestError.of(kind, sentence));
     }
 
     /** Returns the refusal for a name that matches no node or several nodes. */
     private static <T> Request.Planned<T> notOne(NodesNamed found) {
         return found.ambiguity()
-                .<Request.Planned<T>>map(sentence -> refused(Refusal.Kind.INVALID, sentence))
-                .orElseGet(() -> refused(Refusal.Kind.NOT_FOUND, "node " + found.name() + " not found"));
+                .<Request.Planned<T>>map(sentence -> refused(RequestError.Kind.INVALID, sentence))
+                .orElseGet(() -> refused(RequestError.Kind.NOT_FOUND, "node " + found.name() + " not found"));
     }
 
     /**
@@ -81,25 +81,25 @@ public final class NodeRequests {
             }
             var before = found.only().get();
             if (role.equals(Optional.of(Node.Role.WORKER)) && isLastManager(state, before)) {
-                return refused(Refusal.Kind.CONFLICT, "attempting to demote the last manager of the swarm");
+                return refused(RequestError.Kind.CONFLICT, "attempting to demote the last manager of the swarm");
             }
             if (role.equals(Optional.of(Node.Role.MANAGER)) && before.role() != Node.Role.MANAGER) {
                 var unfit = LogFormatSelector.tooOld(state, before)
                         .or(() -> ContentBudget.tooSmall(state, before.description()));
                 if (unfit.isPresent()) {
-                    return refused(Refusal.Kind.CONFLICT, unfit.get());
+                    return refused(RequestError.Kind.CONFLICT, unfit.get());
                 }
             }
             boolean demotes = role.equals(Optional.of(Node.Role.WORKER)) && before.role() == Node.Role.MANAGER;
             if (demotes && !force && !canDecideWithout(state, before, reachable)) {
                 return refused(
-                        Refusal.Kind.CONFLICT,
+                        RequestError.Kind.CONFLICT,
                         "can't remove member from the raft: this would result in a loss of quorum");
             }
             var labels = new TreeMap<>(before.labels());
             for (var label : removeLabels) {
                 if (labels.remove(label) == null) {
-                    return refused(Refusal.Kind.INVALID, "key " + label + " doesn't exist in node's labels");
+                    return refused(RequestError.Kind.INVALID, "key " + label + " doesn't exist in node's labels");
                 }
             }
             labels.putAll(addLabels);
@@ -156,12 +156,12 @@ public final class NodeRequests {
             var gone = found.only().get();
             if (gone.role() == Node.Role.MANAGER) {
                 return refused(
-                        Refusal.Kind.CONFLICT,
+                        RequestError.Kind.CONFLICT,
                         "node " + gone.id() + " is a cluster manager and is a member of the raft cluster. It must be"
                                 + " demoted to worker before removal");
             }
             if (gone.status().state() == Node.State.READY && !force) {
-                return refused(Refusal.Kind.CONFLICT, "node " + gone.id() + " is not down and can't be removed");
+                return refused(RequestError.Kind.CONFLICT, "node " + gone.id() + " is not down and can't be removed");
             }
             var settings = state.settings()
                     .withRemovedNode(gone.id(), context.now().plus(shutOut(state, gone)), context.now());

@@ -7,8 +7,8 @@ import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.ServiceId;
-import io.stackctl.node.control.loop.Refusal;
 import io.stackctl.node.control.loop.Request;
+import io.stackctl.node.control.loop.RequestError;
 import io.stackctl.plan.ServiceOperations;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,7 +52,7 @@ public record OperateServices(RequestId id, ServiceOperations.Operation operatio
             }
             var idle = ServiceOperations.idle(name, named, operation);
             if (idle.isPresent()) {
-                return new Planned.Refused<>(Refusal.of(Refusal.Kind.CONFLICT, idle.get()));
+                return new Planned.Refused<>(RequestError.of(RequestError.Kind.CONFLICT, idle.get()));
             }
             named.stream().filter(service -> !services.contains(service)).forEach(services::add);
         }

@@ -1,6 +1,7 @@
 package io.stackctl.node.control.request;
 
-import io.stackctl.node.control.loop.Refusal;
+import io.stackctl.node.control.loop.RequestError;
+import io.stackctl.plan.Refusal;
 import io.stackctl.plan.Refusal.AlreadyExists;
 import io.stackctl.plan.Refusal.ContentMissing;
 import io.stackctl.plan.Refusal.ExternalMissing;
@@ -38,21 +39,21 @@ public final class PlanRefusals {
      * Combines all reasons into one refusal. Its kind is CANNOT_BE_PLACED if all reasons concern placement, and
      * otherwise the kind of the first reason.
      */
-    public static Refusal refusal(List<io.stackctl.plan.Refusal> reasons) {
+    public static RequestError refusal(List<Refusal> reasons) {
         var unplaceable = reasons.stream()
                 .filter(Unplaceable.class::isInstance)
                 .map(Unplaceable.class::cast)
                 .toList();
         var sentences = reasons.stream()
                 .filter(reason -> !(reason instanceof Unplaceable))
-                .map(io.stackctl.plan.Refusal::sentence);
+                .map(Refusal::sentence);
         var sentence = Stream.concat(
                         sentences, unplaceable.isEmpty() ? Stream.of() : Stream.of(UnplaceableText.of(unplaceable)))
                 .collect(Collectors.joining("\n"));
         if (unplaceable.size() == reasons.size()) {
-            return new Refusal(Refusal.Kind.CANNOT_BE_PLACED, sentence, details(unplaceable));
+            return new RequestError(RequestError.Kind.CANNOT_BE_PLACED, sentence, details(unplaceable));
         }
-        return Refusal.of(kind(reasons.getFirst()), sentence);
+        return RequestError.of(kind(reasons.getFirst()), sentence);
     }
 
     private static List<String> details(List<Unplaceable> reasons) {
@@ -62,10 +63,10 @@ public final class PlanRefusals {
                 .toList();
     }
 
-    private static Refusal.Kind kind(io.stackctl.plan.Refusal reason) {
+    private static RequestError.Kind kind(Refusal reason) {
         return switch (reason) {
-            case NameTaken _, AlreadyExists _ -> Refusal.Kind.ALREADY_EXISTS;
-            case ExternalMissing _, Unknown _, UnknownRevision _ -> Refusal.Kind.NOT_FOUND;
+            case NameTaken _, AlreadyExists _ -> RequestError.Kind.ALREADY_EXISTS;
+            case ExternalMissing _, Unknown _, UnknownRevision _ -> RequestError.Kind.NOT_FOUND;
             case PortTaken _,
                     SecondWriter _,
                     NetworkInUse _,
@@ -80,10 +81,10 @@ public final class PlanRefusals {
                     PreDeployRuns _,
                     Reserved _,
                     PreDeployIsFixed _,
-                    NoPreviousSpec _ -> Refusal.Kind.CONFLICT;
-            case StalePlan _ -> Refusal.Kind.STALE_PLAN;
-            case ModeChange _, ContentMissing _ -> Refusal.Kind.INVALID;
-            case Unplaceable _ -> Refusal.Kind.CANNOT_BE_PLACED;
+                    NoPreviousSpec _ -> RequestError.Kind.CONFLICT;
+            case StalePlan _ -> RequestError.Kind.STALE_PLAN;
+            case ModeChange _, ContentMissing _ -> RequestError.Kind.INVALID;
+            case Unplaceable _ -> RequestError.Kind.CANNOT_BE_PLACED;
         };
     }
 }

@@ -10,8 +10,8 @@ import io.stackctl.cluster.SealedLogin;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.SpecVersion;
-import io.stackctl.node.control.loop.Refusal;
 import io.stackctl.node.control.loop.Request;
+import io.stackctl.node.control.loop.RequestError;
 import io.stackctl.plan.DataLoss;
 import io.stackctl.plan.PlanContext;
 import io.stackctl.plan.PlanStep;
@@ -216,6 +216,6 @@ public final class ServiceRequests {
     }
 
     private static Request.Planned<Done> invalid(String why) {
-        return new Request.Planned.Refused<>(Refusal.of(Refusal.Kind.INVALID, why));
+        return new Request.Planned.Refused<>(RequestError.of(RequestError.Kind.INVALID, why));
     }
 }

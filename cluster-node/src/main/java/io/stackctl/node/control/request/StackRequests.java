@@ -8,8 +8,8 @@ import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.SealedLogin;
 import io.stackctl.node.control.loop.CronEvaluator;
 import io.stackctl.node.control.loop.RandomIds;
-import io.stackctl.node.control.loop.Refusal;
 import io.stackctl.node.control.loop.Request;
+import io.stackctl.node.control.loop.RequestError;
 import io.stackctl.plan.Contents;
 import io.stackctl.plan.DeployOptions;
 import io.stackctl.plan.PlanContext;
@@ -58,7 +58,7 @@ public final class StackRequests {
                     .flatMap(service -> service.schedule().flatMap(CronEvaluator::problem).stream())
                     .findFirst();
             if (problem.isPresent()) {
-                return new Planned.Refused<>(Refusal.of(Refusal.Kind.INVALID, problem.get()));
+                return new Planned.Refused<>(RequestError.of(RequestError.Kind.INVALID, problem.get()));
             }
             var world = new PlanContext(context.now(), context.ids(), author, message, gitRevision);
             return planned(StackPlanner.deploy(state, stack, options, contents, world), state, logins);

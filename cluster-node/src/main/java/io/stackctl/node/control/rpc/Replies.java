@@ -4,11 +4,11 @@ import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.stub.StreamObserver;
-import io.stackctl.node.control.containment.Activity;
 import io.stackctl.node.control.containment.Bug;
 import io.stackctl.node.control.loop.LoopLimits;
 import io.stackctl.node.control.loop.Outcome;
-import io.stackctl.node.control.loop.Refusal;
+import io.stackctl.node.control.loop.RequestError;
+import io.stackctl.node.metrics.Activity;
 import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.ProblemTrailer;
 import io.stackctl.wire.ViolationCodec;
@@ -130,7 +130,7 @@ public final class Replies {
         return Status.NOT_FOUND.withDescription(sentence).asException();
     }
 
-    public static StatusException refused(Refusal refusal) {
+    public static StatusException refused(RequestError refusal) {
         var trailers = new Metadata();
         var kind = problemKind(refusal.kind());
         if (kind != ProblemKind.PROBLEM_KIND_UNSPECIFIED || !refusal.details().isEmpty()) {
@@ -145,7 +145,7 @@ public final class Replies {
         return status(refusal.kind()).withDescription(refusal.sentence()).asException(trailers);
     }
 
-    private static ProblemKind problemKind(Refusal.Kind kind) {
+    private static ProblemKind problemKind(RequestError.Kind kind) {
         return switch (kind) {
             case CANNOT_BE_PLACED -> ProblemKind.PROBLEM_KIND_CANNOT_BE_PLACED;
             case STALE_PLAN -> ProblemKind.PROBLEM_KIND_STALE_PLAN;
@@ -158,7 +158,7 @@ public final class Replies {
         return Problem.newBuilder().setKind(kind).addAllDetails(details).build();
     }
 
-    private static Status status(Refusal.Kind kind) {
+    private static Status status(RequestError.Kind kind) {
         return switch (kind) {
             case INVALID -> Status.INVALID_ARGUMENT;
             case NOT_FOUND -> Status.NOT_FOUND;

@@ -20,10 +20,10 @@ public final class CommandBroker {
      *
      * @param node the only node that may call back
      */
-    private record Expected(NodeId node, CommandRelay passage) {}
+    private record Expected(NodeId node, NodeCallback callback) {}
 
-    public void expect(String request, NodeId node, CommandRelay passage) {
-        expected.put(request, new Expected(node, passage));
+    public void expect(String request, NodeId node, NodeCallback callback) {
+        expected.put(request, new Expected(node, callback));
     }
 
     public void forget(String request) {
@@ -43,28 +43,28 @@ public final class CommandBroker {
     private final class Incoming implements StreamObserver<ExecOutput> {
         private final ServerCallStreamObserver<ExecInput> node;
         private final Caller caller;
-        private volatile Optional<CommandRelay> passage = Optional.empty();
+        private volatile Optional<NodeCallback> callback = Optional.empty();
 
         Incoming(ServerCallStreamObserver<ExecInput> node, Caller caller) {
             this.node = node;
             this.caller = caller;
             node.disableAutoRequest();
-            node.setOnReadyHandler(() -> passage.ifPresent(CommandRelay::more));
+            node.setOnReadyHandler(() -> callback.ifPresent(NodeCallback::more));
             node.setOnCancelHandler(this::lost);
             node.request(1);
         }
 
         @Override
         public void onNext(ExecOutput output) {
-            if (passage.isPresent()) {
-                passage.get().output(output);
+            if (callback.isPresent()) {
+                callback.get().output(output);
                 return;
             }
-            passage = Optional.ofNullable(expected.get(output.getRequestId()))
+            callback = Optional.ofNullable(expected.get(output.getRequestId()))
                     .filter(there -> fits(there.node()))
-                    .map(Expected::passage);
-            if (!passage.map(there -> there.join(node)).orElse(false)) {
-                passage = Optional.empty();
+                    .map(Expected::callback);
+            if (!callback.map(there -> there.join(node)).orElse(false)) {
+                callback = Optional.empty();
                 node.onError(Status.NOT_FOUND
                         .withDescription("no client is waiting for this command")
                         .asException());
@@ -80,7 +80,7 @@ public final class CommandBroker {
         }
 
         private void lost() {
-            passage.ifPresent(there -> there.fail(Status.UNAVAILABLE
+            callback.ifPresent(there -> there.fail(Status.UNAVAILABLE
                     .withDescription("lost the connection to the node; the command was asked to stop")
                     .asException()));
         }
@@ -92,7 +92,7 @@ public final class CommandBroker {
 
         @Override
         public void onCompleted() {
-            passage.ifPresent(CommandRelay::complete);
+            callback.ifPresent(NodeCallback::complete);
         }
     }
 }

@@ -14,7 +14,7 @@ import java.util.function.UnaryOperator;
  * when the other side is ready, so nothing is buffered here. gRPC's observers are not thread-safe, so the lock guards
  * both.
  */
-public final class CommandRelay {
+public final class CommandRelay implements NodeCallback {
     private final ServerCallStreamObserver<ExecOutput> client;
     private final Runnable onEnd;
     private Optional<ServerCallStreamObserver<ExecInput>> node = Optional.empty();
@@ -35,8 +35,8 @@ public final class CommandRelay {
         filter = rewrite;
     }
 
-    /** Attaches the node's callback stream. Returns false if it is too late. */
-    synchronized boolean join(ServerCallStreamObserver<ExecInput> from) {
+    @Override
+    public synchronized boolean join(ServerCallStreamObserver<ExecInput> from) {
         if (over || node.isPresent()) {
             return false;
         }
@@ -74,7 +74,8 @@ public final class CommandRelay {
         }
     }
 
-    synchronized void output(ExecOutput output) {
+    @Override
+    public synchronized void output(ExecOutput output) {
         outputAsked = false;
         if (!over) {
             client.onNext(filter.apply(output));
@@ -83,6 +84,7 @@ public final class CommandRelay {
     }
 
     /** Requests more messages if either side has become ready. */
+    @Override
     public synchronized void more() {
         if (over || node.isEmpty()) {
             return;
@@ -98,13 +100,15 @@ public final class CommandRelay {
     }
 
     /** Completes both streams after the node's last message. */
-    synchronized void complete() {
+    @Override
+    public synchronized void complete() {
         if (end()) {
             client.onCompleted();
             node.ifPresent(ServerCallStreamObserver::onCompleted);
         }
     }
 
+    @Override
     public synchronized void fail(StatusException why) {
         if (end()) {
             if (!client.isCancelled()) {

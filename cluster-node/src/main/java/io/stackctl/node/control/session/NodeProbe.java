@@ -3,7 +3,7 @@ package io.stackctl.node.control.session;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.loop.Message;
-import io.stackctl.node.control.loop.ProbeResult;
+import io.stackctl.node.probe.ProbeResult;
 import io.stackctl.node.trust.PeerAddress;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;

@@ -3,10 +3,10 @@ package io.stackctl.node.control.session;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.node.control.loop.ControlLoop;
-import io.stackctl.node.control.loop.LoopLimits;
 import io.stackctl.node.control.loop.Publisher;
 import io.stackctl.node.limits.Limits;
 import io.stackctl.node.limits.NodeLimits;
+import io.stackctl.node.probe.ProbeLimits;
 import io.stackctl.node.trust.PeerAddress;
 import java.time.Duration;
 import java.util.Collections;
@@ -50,7 +50,7 @@ final class NodeProber implements AutoCloseable {
                 if (!loop.awaitLeading(POLL_INTERVAL)) {
                     continue;
                 }
-                TimeUnit.NANOSECONDS.sleep(LoopLimits.PROBE.toNanos());
+                TimeUnit.NANOSECONDS.sleep(ProbeLimits.NODE_PORT.toNanos());
                 var term = loop.leadership();
                 if (term.isPresent() && !term.equals(checkedAt)) {
                     checkedAt = term;

@@ -1,10 +1,10 @@
 package io.stackctl.node.dataplane.rules;
 
 import io.stackctl.cluster.Vxlan;
-import io.stackctl.node.agent.probe.ProbeLimits;
 import io.stackctl.node.dataplane.tunnel.ConnectionMark;
 import io.stackctl.node.dataplane.tunnel.HardwareAddress;
 import io.stackctl.node.dataplane.tunnel.Tunnels;
+import io.stackctl.node.probe.ProbeLimits;
 import io.stackctl.spec.Ipv4Address;
 import java.util.List;
 import java.util.function.Function;

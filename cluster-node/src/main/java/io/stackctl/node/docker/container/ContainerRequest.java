@@ -4,6 +4,7 @@ import io.stackctl.node.docker.ApiVersion;
 import io.stackctl.node.docker.ContainerDefinition;
 import io.stackctl.node.docker.ContainerDefinition.Endpoint;
 import io.stackctl.node.docker.ContainerDefinition.Networking;
+import io.stackctl.option.ContainerOption;
 import io.stackctl.spec.Command;
 import io.stackctl.spec.Healthcheck;
 import io.stackctl.spec.Ipv4Address;
@@ -157,6 +158,15 @@ public final class ContainerRequest {
         strings(host, "VolumesFrom", order.mountsOf().stream().toList());
         privileges(host, spec.privileges());
         addAccess(host, spec.access());
+        for (var option : ContainerOption.all()) {
+            option.value(spec).ifPresent(value -> {
+                if (value instanceof Long number) {
+                    host.put(option.engineField(), Math.toIntExact(number));
+                } else {
+                    host.put(option.engineField(), value.toString());
+                }
+            });
+        }
         strings(host, "GroupAdd", spec.command().groups());
         spec.command().init().ifPresent(init -> host.put("Init", init));
         strings(
@@ -216,7 +226,7 @@ public final class ContainerRequest {
         }
         host.put("ReadonlyRootfs", privileges.readOnlyRoot());
         host.put("Privileged", privileges.privileged());
-        privileges.oomScoreAdjustment().ifPresent(score -> host.put("OomScoreAdj", score));
+
         privileges.isolation().ifPresent(isolation -> host.put("Isolation", isolation));
     }
 
@@ -248,7 +258,7 @@ public final class ContainerRequest {
         return time.plusMillis(999).toSeconds();
     }
 
-    /** Adds a container's access to host devices and namespaces to the {@code HostConfig} of a create request. */
+    /** Adds a container's access to host devices to the {@code HostConfig} of a create request. */
     private static void addAccess(ObjectNode host, NodeAccess access) {
         for (var device : access.devices()) {
             host.withArrayProperty("Devices")
@@ -273,13 +283,5 @@ public final class ContainerRequest {
         if (access.sharedMemoryBytes() > 0) {
             host.put("ShmSize", access.sharedMemoryBytes());
         }
-        var namespaces = access.namespaces();
-        namespaces.process().ifPresent(mode -> host.put("PidMode", mode));
-        namespaces.ipc().ifPresent(mode -> host.put("IpcMode", mode));
-        namespaces.user().ifPresent(mode -> host.put("UsernsMode", mode));
-        namespaces.cgroup().ifPresent(mode -> host.put("CgroupnsMode", mode));
-        namespaces.uts().ifPresent(mode -> host.put("UTSMode", mode));
-        access.cgroupParent().ifPresent(parent -> host.put("CgroupParent", parent));
-        access.runtime().ifPresent(runtime -> host.put("Runtime", runtime));
     }
 }

@@ -16,8 +16,8 @@ final class ApiLimits {
     /** The delay before an event stream reconnects to the engine. */
     static final Duration RESUBSCRIBE = Duration.ofSeconds(1);
 
-    /** How many characters a filter's regular expression may read while it matches one name. */
-    static final int REGEX_STEPS = 100_000;
+    /** The longest regular expression in a filter, in characters. */
+    static final int REGEX_LENGTH = 1_000;
 
     /** The most repetitions that a filter's regular expression may specify, nested counts multiplied, as in Go. */
     static final int REGEX_REPEATS = 1_000;

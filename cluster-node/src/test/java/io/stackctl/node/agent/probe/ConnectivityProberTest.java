@@ -3,6 +3,7 @@ package io.stackctl.node.agent.probe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.NodeId;
+import io.stackctl.node.probe.ProbeLimits;
 import io.stackctl.wire.proto.EncryptedPathMessage;
 import io.stackctl.wire.proto.NodePathMessage;
 import io.stackctl.wire.proto.ProbeEnd;

@@ -7,7 +7,7 @@ import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.Status;
 import io.stackctl.cluster.TaskId;
 import io.stackctl.cluster.TaskKey;
-import io.stackctl.node.agent.thread.RetryBackoff;
+import io.stackctl.wire.retry.Backoff;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -99,7 +99,7 @@ class ReporterTest {
 
     @Test
     void pausesDoubleUpToTheLongest() {
-        var pauses = new RetryBackoff(Duration.ofMillis(100), Duration.ofMillis(350));
+        var pauses = new Backoff(Duration.ofMillis(100), Duration.ofMillis(350));
 
         assertThat(pauses.next()).hasMillis(100);
         assertThat(pauses.next()).hasMillis(200);

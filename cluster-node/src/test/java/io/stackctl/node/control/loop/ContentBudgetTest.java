@@ -40,7 +40,7 @@ class ContentBudgetTest {
     void whatDoesNotFitIsRefusedWithTheRemedy() {
         var state = ClusterState.EMPTY.with(config("a", 2 << 20));
         assertThat(BUDGET.refusal(state, List.of(config("b", 1 << 20)))).isEmpty();
-        assertThat(BUDGET.refusal(state, List.of(config("b", 2 << 20))).map(Refusal::sentence))
+        assertThat(BUDGET.refusal(state, List.of(config("b", 2 << 20))).map(RequestError::sentence))
                 .hasValueSatisfying(sentence -> assertThat(sentence)
                         .contains("would use 4 MiB")
                         .contains("have room for only 3 MiB")
@@ -70,7 +70,7 @@ class ContentBudgetTest {
                 new Change.PutNode(node("older", Node.Role.MANAGER, 0)),
                 new Change.PutNode(node("worker", Node.Role.WORKER, 1 << 20))));
         assertThat(BUDGET.refusal(state, List.of(config("b", 1 << 20)))).isEmpty();
-        assertThat(BUDGET.refusal(state, List.of(config("b", 3 << 19))).map(Refusal::sentence))
+        assertThat(BUDGET.refusal(state, List.of(config("b", 3 << 19))).map(RequestError::sentence))
                 .hasValueSatisfying(sentence ->
                         assertThat(sentence).contains("manager small has").contains("the daemon on small more memory"));
     }

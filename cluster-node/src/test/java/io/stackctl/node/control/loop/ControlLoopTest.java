@@ -362,7 +362,7 @@ final class ControlLoopTest {
         @Override
         public Planned<String> plan(ClusterState state, Context context) {
             if (name.isEmpty()) {
-                return new Planned.Refused<>(Refusal.of(Refusal.Kind.INVALID, "a config has a name"));
+                return new Planned.Refused<>(RequestError.of(RequestError.Kind.INVALID, "a config has a name"));
             }
             var config = new StoredConfig(
                     new ConfigId(context.ids().next()),

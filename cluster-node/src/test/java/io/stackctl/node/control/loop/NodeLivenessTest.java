@@ -7,6 +7,7 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.node.limits.NodeLimits;
+import io.stackctl.node.probe.ProbeResult;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Platform;
 import java.time.Duration;

@@ -8,8 +8,8 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.fixtures.AssignmentBuilder;
 import io.stackctl.fixtures.NodeBuilder;
 import io.stackctl.node.agent.probe.HostProber;
-import io.stackctl.node.control.loop.Refusal;
-import io.stackctl.node.dataplane.rules.FirewallFaults;
+import io.stackctl.node.control.loop.RequestError;
+import io.stackctl.node.probe.FirewallFaults;
 import io.stackctl.spec.Constraint;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.MountSpec;
@@ -35,7 +35,7 @@ class BindCheckTest {
     @Test
     void aSourceThatNoEligibleNodeHasIsRefused() throws Exception {
         var refusal = check(binding("/c")).refusal().orElseThrow();
-        assertThat(refusal.kind()).isEqualTo(Refusal.Kind.CANNOT_BE_PLACED);
+        assertThat(refusal.kind()).isEqualTo(RequestError.Kind.CANNOT_BE_PLACED);
         assertThat(check(binding("/c")).impossible())
                 .containsExactly("service web: bind source /c does not exist on one, two");
         assertThat(check(binding("/a", "/b")).refusal()).as("no node has both").isPresent();

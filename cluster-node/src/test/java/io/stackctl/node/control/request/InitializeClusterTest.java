@@ -8,8 +8,8 @@ import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.Trust;
-import io.stackctl.node.control.loop.Refusal;
 import io.stackctl.node.control.loop.Request;
+import io.stackctl.node.control.loop.RequestError;
 import io.stackctl.node.trust.Authority;
 import io.stackctl.spec.Subnet;
 import java.time.Duration;
@@ -50,6 +50,6 @@ class InitializeClusterTest {
         }
         assertThat(plan(founded))
                 .isEqualTo(new Request.Planned.Refused<Boolean>(
-                        Refusal.of(Refusal.Kind.ALREADY_EXISTS, InitializeCluster.ALREADY_MEMBER)));
+                        RequestError.of(RequestError.Kind.ALREADY_EXISTS, InitializeCluster.ALREADY_MEMBER)));
     }
 }

@@ -76,17 +76,18 @@ class ContainerRequestTest {
                         Optional.of(-500),
                         Optional.of("default")))
                 .access(new NodeAccess(
-                        List.of(new NodeAccess.Device("/dev/fuse", "/dev/fuse0", "rw")),
-                        List.of("c 1:3 mr"),
-                        64 << 20,
-                        new NodeAccess.Namespaces(
-                                Optional.of("host"),
-                                Optional.of("shareable"),
-                                Optional.of("host"),
-                                Optional.of("private"),
-                                Optional.of("host")),
-                        Optional.of("/batch"),
-                        Optional.of("runsc")))
+                                List.of(new NodeAccess.Device("/dev/fuse", "/dev/fuse0", "rw")),
+                                List.of("c 1:3 mr"),
+                                64 << 20,
+                                new NodeAccess.Namespaces(
+                                        Optional.of("host"),
+                                        Optional.of("shareable"),
+                                        Optional.of("host"),
+                                        Optional.of("private"),
+                                        Optional.of("host")),
+                                Optional.of("/batch"),
+                                Optional.of("runsc"))
+                        .withSwappiness(0))
                 .resources(new Resources(
                         new Resources.Limit(500_000_000, 64 << 20, 100),
                         new Resources.Reservation(0, 0, Immutable.emptyMap())))
@@ -152,7 +153,7 @@ class ContainerRequestTest {
                    "Devices": [{"PathOnHost": "/dev/fuse", "PathInContainer": "/dev/fuse0",
                      "CgroupPermissions": "rw"}], "DeviceCgroupRules": ["c 1:3 mr"], "ShmSize": 67108864,
                    "PidMode": "host", "IpcMode": "shareable", "UsernsMode": "host", "CgroupnsMode": "private",
-                   "UTSMode": "host", "CgroupParent": "/batch", "Runtime": "runsc",
+                   "UTSMode": "host", "CgroupParent": "/batch", "Runtime": "runsc", "MemorySwappiness": 0,
                    "Init": true, "ExtraHosts": ["db:10.9.9.9"],
                    "LogConfig": {"Type": "vendor/driver:1", "Config": {"tag": "x"}},
                    "NanoCpus": 500000000, "Memory": 67108864, "PidsLimit": 100},

@@ -8,10 +8,10 @@ import io.stackctl.node.docker.ApiVersion;
 import io.stackctl.node.docker.ContainerDefinition;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.docker.http.EngineCall;
-import io.stackctl.node.docker.image.ImageName;
 import io.stackctl.node.docker.network.Bridge;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Ipv4Address;
+import io.stackctl.text.ImageName;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,7 +28,9 @@ class DockerNamesTest {
         "redis@sha256:ab, redis, sha256:ab",
     })
     void anImageIsFetchedByRepositoryAndItsMostSpecificVersion(String reference, String repository, String version) {
-        assertThat(ImageName.parse(reference)).isEqualTo(new ImageName(repository, version));
+        assertThat(ImageName.parse(reference))
+                .extracting(ImageName::repository, ImageName::version)
+                .containsExactly(repository, version);
     }
 
     @Test

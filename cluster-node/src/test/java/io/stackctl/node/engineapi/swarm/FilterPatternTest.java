@@ -1,7 +1,6 @@
 package io.stackctl.node.engineapi.swarm;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,17 +16,19 @@ class FilterPatternTest {
         "^[[:alpha:]]+[[:digit:]]$, front2, true",
         "(?P<name>fro), front, true",
         "fro(, front, false",
+        "'(((f{1,1000}){1,1000}){1,1000})', front, false",
+        "(?=fro), front, false",
         "fro(, fro(, true",
         "((((){1000}){1000}){1000}){1000}, front, false"
     })
-    void aValueMatchesExactlyOrAsAnExpression(String filter, String name, boolean matches) throws ApiException {
+    void aValueMatchesExactlyOrAsAnExpression(String filter, String name, boolean matches) {
         assertThat(new FilterPattern(filter).matches(name)).isEqualTo(matches);
     }
 
     @Test
-    void anExpressionThatBacktracksWithoutEndIsRefused() {
-        assertThatThrownBy(() -> new FilterPattern("(.*a){20}b").matches("a".repeat(63)))
-                .isInstanceOf(ApiException.class)
-                .hasMessageContaining("too complex");
+    void anExpressionThatWouldBacktrackWithoutEndIsMatched() {
+        var pattern = new FilterPattern("(.*a){20}b");
+        assertThat(pattern.matches("a".repeat(63))).isFalse();
+        assertThat(pattern.matches("a".repeat(63) + "b")).isTrue();
     }
 }

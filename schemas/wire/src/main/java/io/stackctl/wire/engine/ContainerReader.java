@@ -1,5 +1,6 @@
 package io.stackctl.wire.engine;
 
+import io.stackctl.option.NumberOption;
 import io.stackctl.spec.Command;
 import io.stackctl.spec.ContainerSpec;
 import io.stackctl.spec.ContentVersion;
@@ -35,7 +36,7 @@ final class ContainerReader {
         if (container.text("Image").isEmpty()) {
             throw new SpecException("ContainerSpec: image reference must be provided");
         }
-        return new ContainerSpec(
+        var spec = new ContainerSpec(
                 container.text("Image"),
                 command(container),
                 naming(container),
@@ -50,6 +51,16 @@ final class ContainerReader {
                 before.access(),
                 logs(task),
                 before.pull());
+        for (var option : NumberOption.values()) {
+            long value = option.inServiceSpec() ? container.number(option.engineField()) : 0;
+            var problem = option.problem(value);
+            if (problem.isPresent()) {
+                throw new SpecException(
+                        "ContainerSpec: invalid " + option.engineField() + " " + value + ": " + problem.get());
+            }
+            spec = value == 0 ? spec : option.set(spec, value);
+        }
+        return spec;
     }
 
     private Command command(RequestObject container) throws SpecException {

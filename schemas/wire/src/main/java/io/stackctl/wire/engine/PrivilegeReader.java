@@ -12,8 +12,6 @@ import java.util.Optional;
 final class PrivilegeReader {
     private static final String NO_NEW = "no-new-privileges:true";
 
-    private static final int LARGEST_SCORE = 1000;
-
     private PrivilegeReader() {}
 
     /** {@code before} supplies the options that the Docker Engine API cannot express. */
@@ -25,10 +23,7 @@ final class PrivilegeReader {
             ulimits.add(new Privileges.Ulimit(limit.text("Name"), limit.number("Soft"), limit.number("Hard")));
         }
         ulimits.sort(Comparator.comparing(Privileges.Ulimit::name));
-        long score = container.number("OomScoreAdj");
-        if (score < -LARGEST_SCORE || score > LARGEST_SCORE) {
-            throw new SpecException("ContainerSpec: invalid OomScoreAdj " + score + ": must be between -1000 and 1000");
-        }
+
         return new Privileges(
                 capabilities(container.texts("CapabilityAdd")),
                 capabilities(container.texts("CapabilityDrop")),
@@ -37,7 +32,7 @@ final class PrivilegeReader {
                 container.flag("ReadOnly"),
                 before.privileged(),
                 options(container.part("Privileges"), before.securityOptions(), submitted),
-                score == 0 ? Optional.empty() : Optional.of((int) score),
+                Optional.empty(),
                 container.given("Isolation").filter(isolation -> !isolation.equals("default")));
     }
 

@@ -1,5 +1,6 @@
 package io.stackctl.wire.web;
 
+import io.stackctl.wire.tls.PemBlock;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -13,7 +14,6 @@ import java.security.cert.CertificateFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManagerFactory;
@@ -30,7 +30,6 @@ final class HostCertificates {
 
     private static final String VARIABLE = "SSL_CERT_FILE";
     private static final int BUNDLE_BYTES = 8 * 1024 * 1024;
-    private static final Pattern BLOCK = Pattern.compile("-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----");
 
     private HostCertificates() {}
 
@@ -79,12 +78,12 @@ final class HostCertificates {
         var factory = CertificateFactory.getInstance("X.509");
         var found = new ArrayList<Certificate>();
         try (var input = Files.newInputStream(file)) {
-            var blocks = BLOCK.matcher(new String(input.readNBytes(BUNDLE_BYTES), StandardCharsets.ISO_8859_1));
-            while (blocks.find()) {
+            for (var block : PemBlock.read(new String(input.readNBytes(BUNDLE_BYTES), StandardCharsets.ISO_8859_1))) {
                 try {
-                    found.add(factory.generateCertificate(
-                            new ByteArrayInputStream(blocks.group().getBytes(StandardCharsets.ISO_8859_1))));
-                } catch (CertificateException _) {
+                    if (block.label().equals(PemBlock.CERTIFICATE)) {
+                        found.add(factory.generateCertificate(new ByteArrayInputStream(block.bytes())));
+                    }
+                } catch (CertificateException | IllegalArgumentException _) {
                     // A certificate that Java cannot parse must not disable the others.
                 }
             }

@@ -3,6 +3,8 @@ package io.stackctl.node.control.api;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.node.control.request.ServiceRequests;
 import io.stackctl.node.control.request.StackRequests;
+import io.stackctl.node.image.manager.ImageDigests;
+import io.stackctl.node.image.manager.UncheckedImages;
 import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.proto.CreateServiceRequest;
 import io.stackctl.wire.proto.DeployRequest;

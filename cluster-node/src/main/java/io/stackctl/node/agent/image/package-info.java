@@ -1,5 +1,0 @@
-/** Loads stored images into the node's engine, and removes them when no revision needs them. */
-@NullMarked
-package io.stackctl.node.agent.image;
-
-import org.jspecify.annotations.NullMarked;

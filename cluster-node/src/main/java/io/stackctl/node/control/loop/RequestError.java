@@ -1,0 +1,54 @@
+package io.stackctl.node.control.loop;
+
+import io.stackctl.policy.Violation;
+import java.util.List;
+
+/**
+ * The error that a client receives for a request: a category, and the text of a planner's refusals or of another failure.
+ *
+ * @param sentence the message for the user: what is wrong and how to fix it
+ * @param details additional lines, such as a reason for each node
+ * @param violations the settings that the details describe, if the deploy role's policy refused them
+ */
+public record RequestError(Kind kind, String sentence, List<String> details, List<Violation> violations) {
+    /** The error category, for programs to act on. */
+    public enum Kind {
+        INVALID,
+        NOT_FOUND,
+        ALREADY_EXISTS,
+        CONFLICT,
+        CANNOT_BE_PLACED,
+        /** The reviewed plan no longer matches what would be done. */
+        STALE_PLAN,
+        /** Another client holds the lock. */
+        LOCKED,
+        /** The caller's grant does not permit the change. */
+        DENIED,
+        /** A bug in stackctl. */
+        INTERNAL
+    }
+
+    public RequestError {
+        details = List.copyOf(details);
+        violations = List.copyOf(violations);
+    }
+
+    public RequestError(Kind kind, String sentence, List<String> details) {
+        this(kind, sentence, details, List.of());
+    }
+
+    /** The sentence and the refused settings. Their values are omitted, because a compose file can interpolate a secret into any of them. */
+    public String auditText() {
+        var settings = violations.stream()
+                .map(violation -> violation.section() + "." + violation.name()
+                        + (violation.key().isEmpty() ? "" : "." + violation.key()) + " ("
+                        + violation.needs().kind().text() + ")")
+                .distinct()
+                .toList();
+        return settings.isEmpty() ? sentence : sentence + ": " + String.join(", ", settings);
+    }
+
+    public static RequestError of(Kind kind, String sentence) {
+        return new RequestError(kind, sentence, List.of());
+    }
+}

@@ -1,0 +1,22 @@
+package io.stackctl.node.control.session;
+
+import io.grpc.StatusException;
+import io.grpc.stub.ServerCallStreamObserver;
+import io.stackctl.wire.proto.ExecInput;
+import io.stackctl.wire.proto.ExecOutput;
+
+/** Waits for the stream on which a node runs a command, and then receives its events. */
+public interface NodeCallback {
+    /** Attaches the stream, from which messages must be requested. Returns false if it is too late. */
+    boolean join(ServerCallStreamObserver<ExecInput> node);
+
+    void output(ExecOutput output);
+
+    /** The stream has become ready for more input. */
+    void more();
+
+    /** The node has sent its last message. */
+    void complete();
+
+    void fail(StatusException why);
+}

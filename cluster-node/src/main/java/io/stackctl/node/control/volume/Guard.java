@@ -1,8 +1,0 @@
-package io.stackctl.node.control.volume;
-
-import io.grpc.StatusException;
-
-/** Checked during every wait. Throws if the operation must not continue. */
-interface Guard {
-    void check() throws StatusException;
-}

@@ -1,5 +1,0 @@
-/** Image names, pulls and registry lookups. */
-@NullMarked
-package io.stackctl.node.docker.image;
-
-import org.jspecify.annotations.NullMarked;

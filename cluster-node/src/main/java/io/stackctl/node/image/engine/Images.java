@@ -1,0 +1,260 @@
+package io.stackctl.node.image.engine;
+
+import io.stackctl.cluster.TaskKey;
+import io.stackctl.node.docker.ContainerRuntime;
+import io.stackctl.node.docker.RegistryLimits;
+import io.stackctl.node.docker.RegistryLogin;
+import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.node.limits.FairLimit;
+import io.stackctl.spec.Restart;
+import io.stackctl.spec.StoredReference;
+import io.stackctl.spec.archive.ArchiveConfigs;
+import io.stackctl.text.ImageName;
+import io.stackctl.view.TaskAssignment;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Pulls missing images. Tasks that need the same image share one pull, which is cancelled shortly after the last of
+ * them has ended.
+ */
+public final class Images {
+    private final ContainerRuntime runtime;
+    private final PullLimits limits;
+    private final PullRunner runner;
+    private final PulledImages pulled = new PulledImages();
+    private final ImageUsers users = new ImageUsers();
+    private final AtomicLong names = new AtomicLong();
+    /** Guarded by itself. */
+    private final Map<Wanted, SharedPull> running = new HashMap<>();
+    /** When the registry was last checked for each local image. Guarded by {@link #running}. */
+    private final Map<String, Long> renewed = new LinkedHashMap<>() {
+        private static final long serialVersionUID = 1;
+
+        @Override
+        protected boolean removeEldestEntry(Map.Entry<String, Long> eldest) {
+            return size() > RegistryLimits.REMEMBERED;
+        }
+    };
+
+    private volatile Loader loader = _ -> {
+        throw new RuntimeFailure(RuntimeFailure.Kind.REFUSED, "this node cannot load images");
+    };
+
+    private volatile Loader fileLoader = loader;
+
+    public Images(ContainerRuntime runtime) {
+        this(runtime, PullLimits.USUAL);
+    }
+
+    public Images(ContainerRuntime runtime, PullLimits limits) {
+        this.runtime = runtime;
+        this.limits = limits;
+        this.runner = new PullRunner(runtime, limits, pulled);
+    }
+
+    /** Loads an image that the managers store. */
+    public interface Loader {
+        void load(StoredReference reference) throws RuntimeFailure, InterruptedException;
+    }
+
+    /** Sets the source of stored images, which needs the agent's connection. */
+    public void loadWith(Loader stored) {
+        loader = stored;
+    }
+
+    /** Sets the source of large project files, which are stored as images. */
+    public void loadFilesWith(Loader stored) {
+        fileLoader = stored;
+    }
+
+    /**
+     * Identifies a pull. It includes the credentials, because they determine whether the pull is allowed.
+     *
+     * @param there whether the node already has an image with this name to fall back on
+     */
+    private record Wanted(String reference, Optional<RegistryLogin> login, boolean there) {}
+
+    /** One task's view of a pull. */
+    public static final class Pull {
+        private final SharedPull shared;
+        private final String reference;
+        private final Duration timeout;
+        private final long joined = System.nanoTime();
+
+        private Pull(SharedPull shared, String reference, Duration timeout) {
+            this.shared = shared;
+            this.reference = reference;
+            this.timeout = timeout;
+        }
+
+        /**
+         * Returns whether the pull has succeeded.
+         *
+         * @throws RuntimeFailure if it has failed, or a rate limit has held this task for too long
+         */
+        public boolean done() throws RuntimeFailure {
+            if (shared.done()) {
+                var failure = shared.failure();
+                if (failure.isPresent()) {
+                    throw failure.get();
+                }
+                return true;
+            }
+            if (System.nanoTime() - joined >= timeout.toNanos()
+                    && shared.limitedFor()
+                            .filter(held -> held.compareTo(timeout) >= 0)
+                            .isPresent()) {
+                throw new RuntimeFailure(
+                        RuntimeFailure.Kind.REFUSED,
+                        "cannot pull image " + reference + ": " + shared.detail() + "; deploy with --with-registry-auth"
+                                + " for a higher limit, or store the image in the cluster with stackctl image push");
+            }
+            return false;
+        }
+
+        public boolean rateLimited() {
+            return shared.limitedFor().isPresent();
+        }
+
+        /** The status message of a task that waits for the pull. */
+        public String message() {
+            var detail = shared.detail();
+            return "pulling image " + reference + (detail.isEmpty() ? "" : ": " + detail);
+        }
+    }
+
+    public PulledImages pulled() {
+        return pulled;
+    }
+
+    public ImageUsers users() {
+        return users;
+    }
+
+    /** Records that an image name may now refer to another image. */
+    public void renamed() {
+        names.incrementAndGet();
+    }
+
+    /** A counter that changes whenever image names may have changed. */
+    public long names() {
+        return names.get();
+    }
+
+    /** Returns whether the image exists locally. */
+    public boolean present(String reference) throws RuntimeFailure {
+        return runtime.hasImage(reference);
+    }
+
+    /**
+     * Starts pulling the image, or joins the pull in progress. {@code onChange} is called on any thread when the pull has
+     * a new message or has ended, until the task is released.
+     */
+    public Pull pull(TaskAssignment task, String reference, Optional<RegistryLogin> login, Runnable onChange) {
+        return begin(new Wanted(reference, login, false), task, onChange);
+    }
+
+    /**
+     * Pulls the image if the registry has a different one under this name. The pull never fails, because the local
+     * image is the fallback. Returns empty if the registry was checked recently, so that tasks started in sequence
+     * share one check.
+     */
+    public Optional<Pull> renew(
+            TaskAssignment task, String reference, Optional<RegistryLogin> login, Runnable onChange) {
+        if (ImageName.isId(reference) || reference.contains("@")) {
+            return Optional.empty();
+        }
+        synchronized (running) {
+            var last = renewed.get(reference);
+            if (last != null && System.nanoTime() - last < RegistryLimits.FRESH.toNanos()) {
+                return Optional.empty();
+            }
+            return Optional.of(begin(new Wanted(reference, login, true), task, onChange));
+        }
+    }
+
+    /** The task no longer needs any image. */
+    public void release(TaskKey task) {
+        running().forEach(pull -> pull.leave(task));
+    }
+
+    public void cancelAll() {
+        running().forEach(SharedPull::cancel);
+    }
+
+    private List<SharedPull> running() {
+        synchronized (running) {
+            return List.copyOf(running.values());
+        }
+    }
+
+    private Pull begin(Wanted wanted, TaskAssignment task, Runnable onChange) {
+        synchronized (running) {
+            var pull = running.get(wanted);
+            if (pull == null || !pull.join(task.key(), onChange)) {
+                var started = new SharedPull();
+                var _ = started.join(task.key(), onChange);
+                running.put(wanted, started);
+                var stack = FairLimit.stackOf(task.spec());
+                Thread.ofVirtual().name("pull-" + wanted.reference()).start(() -> fetch(wanted, stack, started));
+                pull = started;
+            }
+            return new Pull(pull, wanted.reference(), retryPeriod(task));
+        }
+    }
+
+    /** A rejection uses up a restart attempt, which a rate limit must not do to a service that has few. */
+    private Duration retryPeriod(TaskAssignment task) {
+        var restart = task.spec().restart();
+        boolean replaced = restart.condition() != Restart.Condition.NONE && restart.maxAttempts() == 0;
+        return replaced ? limits.timeout() : limits.lastTimeout();
+    }
+
+    private void fetch(Wanted wanted, String stack, SharedPull pull) {
+        var failure = Optional.of(new RuntimeFailure(RuntimeFailure.Kind.BROKEN, "the image pull was interrupted"));
+        try {
+            var stored = StoredReference.parse(wanted.reference());
+            if (stored.isPresent()) {
+                runner.load(
+                        pull, stack, stored.get(), ArchiveConfigs.holdsFiles(wanted.reference()) ? fileLoader : loader);
+            } else if (wanted.there()) {
+                runner.renew(pull, stack, wanted.reference(), wanted.login());
+            } else {
+                runner.pull(pull, stack, wanted.reference(), wanted.login());
+            }
+            failure = Optional.empty();
+        } catch (RuntimeFailure invalid) {
+            failure = wanted.there()
+                    ? Optional.empty()
+                    : Optional.of(new RuntimeFailure(invalid.kind(), describeFailure(wanted, invalid)));
+        } catch (InterruptedException _) {
+            // The daemon is stopping.
+        } finally {
+            synchronized (running) {
+                running.remove(wanted, pull);
+                if (wanted.there()) {
+                    renewed.put(wanted.reference(), System.nanoTime());
+                }
+            }
+            pull.end(failure);
+        }
+    }
+
+    private static String describeFailure(Wanted wanted, RuntimeFailure invalid) {
+        if (ArchiveConfigs.holdsFiles(wanted.reference())) {
+            return "cannot download the upload of a bound path: " + invalid.text();
+        }
+        var text = "cannot pull image " + wanted.reference() + ": " + invalid.text();
+        return invalid.kind() == RuntimeFailure.Kind.LOGIN
+                ? text + "; "
+                        + RegistryAccess.remedy(
+                                wanted.reference(), wanted.login().isPresent())
+                : text;
+    }
+}

@@ -1,0 +1,214 @@
+package io.stackctl.node.image.engine;
+
+import io.stackctl.node.docker.ContainerRuntime;
+import io.stackctl.node.docker.EngineLimits;
+import io.stackctl.node.docker.RegistryLogin;
+import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.node.docker.RuntimeFailure.Kind;
+import io.stackctl.node.limits.FairLimit;
+import io.stackctl.spec.StoredReference;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** Performs a node's pulls: waits for a turn and for rate limits, and ends a pull that stalls or that no task needs. */
+final class PullRunner {
+    static final String RATE_LIMITED = "the registry's rate limit is reached";
+
+    private final ContainerRuntime runtime;
+    private final PullLimits limits;
+    private final PulledImages pulled;
+    private final RateLimits rates;
+    private final FairLimit pulls = new FairLimit(EngineLimits.PULLS_IN_FLIGHT);
+
+    /** Stored images do not come from a registry, so they never wait for one. */
+    private final FairLimit loads = new FairLimit(EngineLimits.LOADS_IN_FLIGHT);
+
+    private volatile long anyProgress = System.nanoTime();
+
+    /** Runs at each check of a transfer, and ends it by throwing. */
+    private interface Watchdog {
+        void check(boolean reportDue) throws RuntimeFailure;
+    }
+
+    PullRunner(ContainerRuntime runtime, PullLimits limits, PulledImages pulled) {
+        this.runtime = runtime;
+        this.limits = limits;
+        this.pulled = pulled;
+        this.rates = new RateLimits(limits);
+    }
+
+    /** The loader has its own timeouts. */
+    void load(SharedPull pull, String stack, StoredReference reference, Images.Loader loader)
+            throws RuntimeFailure, InterruptedException {
+        try (var _ = turn(loads, pull, stack)) {
+            Callable<Boolean> transfer = () -> {
+                loader.load(reference);
+                return true;
+            };
+            watch(pull, transfer, reportDue -> {
+                if (reportDue) {
+                    pull.report("loading it from the managers");
+                }
+            });
+        }
+    }
+
+    /** Pulls the image, and retries for as long as a rate limit refuses it and a task needs it. */
+    void pull(SharedPull pull, String stack, String image, Optional<RegistryLogin> login)
+            throws RuntimeFailure, InterruptedException {
+        while (!attempt(pull, stack, image, login)) {
+            for (var pause = rates.pause(image, login); pause.isPresent(); pause = rates.pause(image, login)) {
+                requireNeeded(pull);
+                pull.limited(RATE_LIMITED + " (" + pause.get() + ")");
+                TimeUnit.NANOSECONDS.sleep(limits.check().toNanos());
+            }
+            requireNeeded(pull);
+        }
+    }
+
+    /** Pulls the image if the registry has a different one under its name, unless a rate limit is in the way. */
+    void renew(SharedPull pull, String stack, String image, Optional<RegistryLogin> login)
+            throws RuntimeFailure, InterruptedException {
+        if (rates.pause(image, login).isEmpty() && hasNewer(image, login)) {
+            var _ = attempt(pull, stack, image, login);
+        }
+    }
+
+    private boolean hasNewer(String image, Optional<RegistryLogin> login) throws RuntimeFailure {
+        try {
+            var remote = runtime.lookUp(image, login);
+            return remote.isPresent()
+                    && runtime.image(image)
+                            .filter(local ->
+                                    local.digests().contains(remote.get().digest()))
+                            .isEmpty();
+        } catch (RuntimeFailure failure) {
+            var _ = rates.failed(image, login, failure);
+            throw failure;
+        }
+    }
+
+    /** Returns false if a rate limit prevents the pull. */
+    private boolean attempt(SharedPull pull, String stack, String image, Optional<RegistryLogin> login)
+            throws RuntimeFailure, InterruptedException {
+        if (rates.pause(image, login).isPresent()) {
+            return false;
+        }
+        try (var _ = turn(pulls, pull, stack)) {
+            // The pull that had the turn before may have reached the limit.
+            if (rates.pause(image, login).isPresent()) {
+                return false;
+            }
+            download(pull, image, login);
+            rates.succeeded(image, login);
+            return true;
+        } catch (RuntimeFailure failure) {
+            if (rates.failed(image, login, failure)) {
+                return false;
+            }
+            throw failure;
+        }
+    }
+
+    private void download(SharedPull pull, String image, Optional<RegistryLogin> login)
+            throws RuntimeFailure, InterruptedException {
+        var progress = new PullProgress(System::nanoTime);
+        Callable<Boolean> transfer = () -> {
+            var before = runtime.image(image);
+            var existing = existingImages();
+            runtime.pull(image, login, event -> {
+                if (progress.add(event)) {
+                    anyProgress = System.nanoTime();
+                }
+            });
+            runtime.image(image)
+                    .ifPresent(after ->
+                            existing.ifPresent(ids -> pulled.add(image, before, after, ids.contains(after.id()))));
+            return true;
+        };
+        watch(pull, transfer, reportDue -> {
+            if (progress.stalled(limits, anyProgress)) {
+                throw new RuntimeFailure(
+                        Kind.BROKEN, "no progress for " + progress.silence().toSeconds() + " s");
+            }
+            if (reportDue) {
+                pull.report(progress.describe(limits.report()));
+            }
+        });
+    }
+
+    /** Empty if the engine cannot list them. The pull continues, but its image is then never removed. */
+    private Optional<List<String>> existingImages() {
+        try {
+            var engine = runtime.images();
+            return engine.isPresent() ? Optional.of(engine.get().ids()) : Optional.empty();
+        } catch (RuntimeFailure _) {
+            return Optional.empty();
+        }
+    }
+
+    private FairLimit.Permit turn(FairLimit limit, SharedPull pull, String stack)
+            throws RuntimeFailure, InterruptedException {
+        var queued = "waiting for other images on this node";
+        var permit = limit.acquire(stack, limits.check(), () -> {
+            if (!pull.detail().equals(queued)) {
+                pull.report(queued);
+            }
+            return pull.needed(limits.linger());
+        });
+        return permit.orElseThrow(PullRunner::cancelled);
+    }
+
+    /** An interrupt closes the transfer's connection, upon which the engine stops downloading. */
+    private void watch(SharedPull pull, Callable<Boolean> transfer, Watchdog watchdog)
+            throws RuntimeFailure, InterruptedException {
+        var result = new FutureTask<>(transfer);
+        Thread.ofVirtual().name("image-transfer").start(result);
+        // An earlier detail, such as a rate limit, is outdated as soon as the transfer proves to last.
+        long reportAt =
+                System.nanoTime() + (pull.detail().isEmpty() ? limits.report().toNanos() / 3 : 0);
+        try {
+            while (!ended(result)) {
+                requireNeeded(pull);
+                boolean reportDue = System.nanoTime() - reportAt >= 0;
+                watchdog.check(reportDue);
+                if (reportDue) {
+                    reportAt = System.nanoTime() + limits.report().toNanos();
+                }
+            }
+        } finally {
+            result.cancel(true);
+        }
+    }
+
+    private boolean ended(FutureTask<Boolean> result) throws RuntimeFailure, InterruptedException {
+        try {
+            return result.get(limits.check().toNanos(), TimeUnit.NANOSECONDS);
+        } catch (TimeoutException _) {
+            return false;
+        } catch (ExecutionException failure) {
+            if (failure.getCause() instanceof RuntimeFailure ofEngine) {
+                throw ofEngine;
+            }
+            if (failure.getCause() instanceof InterruptedException interrupted) {
+                throw interrupted;
+            }
+            throw new IllegalStateException(failure.getCause());
+        }
+    }
+
+    private void requireNeeded(SharedPull pull) throws RuntimeFailure {
+        if (!pull.needed(limits.linger())) {
+            throw cancelled();
+        }
+    }
+
+    private static RuntimeFailure cancelled() {
+        return new RuntimeFailure(Kind.BROKEN, "the pull was cancelled");
+    }
+}

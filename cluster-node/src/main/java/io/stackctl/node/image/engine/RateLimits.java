@@ -1,0 +1,64 @@
+package io.stackctl.node.image.engine;
+
+import io.stackctl.node.docker.RegistryLimits;
+import io.stackctl.node.docker.RegistryLogin;
+import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.spec.ImageRegistry;
+import io.stackctl.wire.retry.Backoff;
+import java.util.LinkedHashMap;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.regex.Pattern;
+
+/** Remembers which registries have reported a rate limit, so that all pulls of the node back off together. Thread-safe. */
+final class RateLimits {
+    private static final Pattern MESSAGE =
+            Pattern.compile("(?i)(?:^|\\s)toomanyrequests:|too many requests|\\b(?:http|status|status code):? 429\\b");
+
+    private final PullLimits limits;
+    private final SequencedMap<Account, Pause> backoffs = new LinkedHashMap<>();
+
+    /** Registries count requests by credentials, and anonymous requests by address. */
+    private record Account(String registry, Optional<RegistryLogin> login) {}
+
+    private record Pause(long until, int failures, String message) {
+        boolean lasts() {
+            return until - System.nanoTime() > 0;
+        }
+    }
+
+    RateLimits(PullLimits limits) {
+        this.limits = limits;
+    }
+
+    /** Starts a pause if the failure is a rate limit, and returns whether it is. */
+    synchronized boolean failed(String image, Optional<RegistryLogin> login, RuntimeFailure failure) {
+        if (failure.unreachable() || !MESSAGE.matcher(failure.text()).find()) {
+            return false;
+        }
+        var account = new Account(ImageRegistry.of(image), login);
+        var before = backoffs.get(account);
+        if (before == null || !before.lasts()) {
+            int failures = before == null ? 1 : before.failures() + 1;
+            var pause = new Backoff(limits.backoffFirst(), limits.backoffLongest()).after(failures);
+            backoffs.putLast(
+                    account,
+                    new Pause(System.nanoTime() + pause.toNanos(), failures, RegistryAccess.safeMessage(failure)));
+        }
+        if (backoffs.size() > RegistryLimits.REMEMBERED) {
+            backoffs.pollFirstEntry();
+        }
+        return true;
+    }
+
+    synchronized void succeeded(String image, Optional<RegistryLogin> login) {
+        backoffs.remove(new Account(ImageRegistry.of(image), login));
+    }
+
+    /** Returns the registry's message while it must not be contacted. */
+    synchronized Optional<String> pause(String image, Optional<RegistryLogin> login) {
+        return Optional.ofNullable(backoffs.get(new Account(ImageRegistry.of(image), login)))
+                .filter(Pause::lasts)
+                .map(Pause::message);
+    }
+}

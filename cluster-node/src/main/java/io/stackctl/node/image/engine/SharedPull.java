@@ -1,0 +1,92 @@
+package io.stackctl.node.image.engine;
+
+import io.stackctl.cluster.TaskKey;
+import io.stackctl.node.docker.RuntimeFailure;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** The state of one pull, and the tasks that wait for it. Thread-safe. */
+final class SharedPull {
+    private final Map<TaskKey, Runnable> tasks = new HashMap<>();
+    private long lastLeft = System.nanoTime();
+    private boolean cancelled;
+    private boolean done;
+    private Optional<RuntimeFailure> failure = Optional.empty();
+    private String detail = "";
+    private OptionalLong limitedSince = OptionalLong.empty();
+
+    /** Returns false if the pull has been cancelled or has ended. {@code onChange} is called on the pull's thread. */
+    synchronized boolean join(TaskKey task, Runnable onChange) {
+        if (cancelled || done) {
+            return false;
+        }
+        tasks.put(task, onChange);
+        return true;
+    }
+
+    synchronized void leave(TaskKey task) {
+        if (tasks.remove(task) != null) {
+            lastLeft = System.nanoTime();
+        }
+    }
+
+    /** Cancels the pull if it has had no task for this long. */
+    synchronized boolean needed(Duration linger) {
+        cancelled |= tasks.isEmpty() && System.nanoTime() - lastLeft >= linger.toNanos();
+        return !cancelled;
+    }
+
+    synchronized void cancel() {
+        cancelled = true;
+    }
+
+    synchronized boolean done() {
+        return done;
+    }
+
+    synchronized Optional<RuntimeFailure> failure() {
+        return failure;
+    }
+
+    /** What the pull is doing; empty while it is too young to tell. */
+    synchronized String detail() {
+        return detail;
+    }
+
+    /** How long a rate limit has held the pull; empty if none does now. */
+    synchronized Optional<Duration> limitedFor() {
+        return limitedSince.isPresent() && detail.startsWith(PullRunner.RATE_LIMITED)
+                ? Optional.of(Duration.ofNanos(System.nanoTime() - limitedSince.getAsLong()))
+                : Optional.empty();
+    }
+
+    void limited(String text) {
+        synchronized (this) {
+            limitedSince = OptionalLong.of(limitedSince.orElseGet(System::nanoTime));
+        }
+        report(text);
+    }
+
+    void report(String text) {
+        synchronized (this) {
+            detail = text;
+        }
+        listeners().forEach(Runnable::run);
+    }
+
+    void end(Optional<RuntimeFailure> result) {
+        synchronized (this) {
+            done = true;
+            failure = result;
+        }
+        listeners().forEach(Runnable::run);
+    }
+
+    private synchronized List<Runnable> listeners() {
+        return List.copyOf(tasks.values());
+    }
+}

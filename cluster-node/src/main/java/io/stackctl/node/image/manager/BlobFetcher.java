@@ -1,0 +1,130 @@
+package io.stackctl.node.image.manager;
+
+import io.grpc.Channel;
+import io.grpc.Context;
+import io.grpc.StatusException;
+import io.stackctl.node.image.store.BlobRefusal;
+import io.stackctl.node.image.store.BlobStore;
+import io.stackctl.wire.BlobChunks;
+import io.stackctl.wire.DecodeException;
+import io.stackctl.wire.proto.BlobChunk;
+import io.stackctl.wire.proto.ImageReplicasGrpc;
+import io.stackctl.wire.proto.ReadBlobRequest;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Copies blobs from other managers to this one. */
+final class BlobFetcher implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(BlobFetcher.class);
+
+    private final BlobStore store;
+    private final Managers managers;
+    private final ExecutorService threads = Executors.newFixedThreadPool(
+            ImageLimits.FETCHES, Thread.ofVirtual().name("blob-fetch").factory());
+
+    /** Each result is why this manager cannot store the blob. Guarded by this. */
+    private final Map<String, Future<Optional<String>>> started = new HashMap<>();
+
+    BlobFetcher(BlobStore store, Managers managers) {
+        this.store = store;
+        this.managers = managers;
+    }
+
+    /** Copies the blobs in the background and waits for a while. Returns why this manager cannot store one of them. */
+    Optional<String> request(List<String> digests, Duration wait) throws InterruptedException {
+        long end = System.nanoTime() + wait.toNanos();
+        var refusal = Optional.<String>empty();
+        for (var copy : start(digests)) {
+            try {
+                var result = copy.getValue().get(Math.max(0, end - System.nanoTime()), TimeUnit.NANOSECONDS);
+                refusal = refusal.or(() -> result);
+                forget(copy);
+            } catch (TimeoutException _) {
+                // The caller asks again.
+            } catch (ExecutionException bug) {
+                forget(copy);
+                throw new IllegalStateException("cannot copy a layer", bug);
+            }
+        }
+        return refusal;
+    }
+
+    private synchronized List<Map.Entry<String, Future<Optional<String>>>> start(List<String> digests) {
+        if (started.size() >= ImageLimits.WAITING_FETCHES) {
+            started.values().removeIf(Future::isDone);
+        }
+        var copies = new ArrayList<Map.Entry<String, Future<Optional<String>>>>();
+        for (var digest : digests) {
+            if (!threads.isShutdown() && started.size() < ImageLimits.WAITING_FETCHES) {
+                var copy =
+                        started.computeIfAbsent(digest, _ -> threads.submit(Context.ROOT.wrap(() -> fetch(digest, 0))));
+                copies.add(Map.entry(digest, copy));
+            }
+        }
+        return copies;
+    }
+
+    private synchronized void forget(Map.Entry<String, Future<Optional<String>>> copy) {
+        started.remove(copy.getKey(), copy.getValue());
+    }
+
+    /** Tries each other manager once. Returns why this manager cannot store the blob; empty also if no manager sent it. */
+    Optional<String> fetch(String digest, long leastSize) throws InterruptedException {
+        for (var source : managers.sources()) {
+            try {
+                var channel = managers.channel(source);
+                if (channel.isPresent() && store.size(digest).isEmpty()) {
+                    copy(channel.get(), digest, leastSize);
+                }
+            } catch (StatusException | TimeoutException | DecodeException failure) {
+                LOG.debug("cannot copy layer {} from manager {}: {}", digest, source, failure.toString());
+            } catch (IOException failure) {
+                if (!(failure instanceof BlobRefusal refusal) || refusal.kind() == BlobRefusal.Kind.NO_ROOM) {
+                    return Optional.of(BlobErrors.text(managers.ownName(), failure));
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private void copy(Channel source, String digest, long leastSize)
+            throws IOException, StatusException, TimeoutException, DecodeException, InterruptedException {
+        long offset = store.partialSize(digest);
+        var call = ImageReplicasGrpc.newBlockingV2Stub(source)
+                .readBlob(ReadBlobRequest.newBuilder()
+                        .setDigest(digest)
+                        .setOffset(offset)
+                        .build());
+        long silence = ImageLimits.PEER_SILENCE.toNanos();
+        try {
+            // Read first, so that a blob that no manager has does not block its upload.
+            BlobChunk chunk = call.read(silence, TimeUnit.NANOSECONDS);
+            try (var writer = store.write(digest, offset, leastSize)) {
+                for (; chunk != null; chunk = call.read(silence, TimeUnit.NANOSECONDS)) {
+                    writer.write(BlobChunks.bytes(chunk));
+                }
+                writer.finish();
+            }
+        } finally {
+            call.cancel("the copy has ended", null);
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        threads.shutdownNow();
+    }
+}

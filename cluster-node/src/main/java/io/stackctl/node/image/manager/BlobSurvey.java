@@ -1,0 +1,114 @@
+package io.stackctl.node.image.manager;
+
+import io.grpc.Context;
+import io.grpc.StatusException;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.StoredImage;
+import io.stackctl.wire.proto.BlobMessage;
+import io.stackctl.wire.proto.ImageReplicasGrpc;
+import io.stackctl.wire.proto.SurveyBlobsReply;
+import io.stackctl.wire.proto.SurveyBlobsRequest;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Gatherers;
+
+/** Asks this leader and the responding managers which blobs they have. */
+record BlobSurvey(Managers managers, ReplicaService own) {
+    /** What a survey does to the blobs. */
+    enum Purpose {
+        LIST,
+        /** Keeps them from being collected. */
+        HOLD,
+        /** Also makes every manager copy those that it lacks. */
+        REPLICATE
+    }
+
+    /**
+     * One manager's blobs.
+     *
+     * @param sizes the complete blobs
+     * @param bytes includes unfinished blobs
+     * @param refusal why it cannot store more; empty if it can
+     */
+    record Disk(NodeId manager, Map<String, Long> sizes, long bytes, String refusal) {
+        static Disk of(NodeId manager, SurveyBlobsReply reply) {
+            var sizes = new HashMap<String, Long>();
+            reply.getPresentList().forEach(blob -> sizes.put(blob.getDigest(), blob.getSize()));
+            long complete = reply.getPresentList().stream()
+                    .mapToLong(BlobMessage::getSize)
+                    .sum();
+            return new Disk(manager, sizes, complete + reply.getPartialBytes(), reply.getRefusal());
+        }
+
+        boolean has(Collection<String> digests) {
+            return sizes.keySet().containsAll(digests);
+        }
+    }
+
+    /** Returns this manager's disk first, followed by those of the managers that responded. */
+    List<Disk> query(List<String> digests, Purpose purpose) throws StatusException, InterruptedException {
+        var request = request(digests, purpose);
+        var pending = send(request);
+        var disks = new ArrayList<>(List.of(Disk.of(managers.self(), own.survey(request))));
+        for (var reply : pending.entrySet()) {
+            try {
+                disks.add(Disk.of(reply.getKey(), reply.getValue().get()));
+            } catch (ExecutionException _) {
+                // A manager that does not respond counts as having nothing.
+            }
+        }
+        return disks;
+    }
+
+    /** Starts the replication of a blob without waiting for it. */
+    void announce(String digest) {
+        Context.ROOT.run(() -> send(request(List.of(digest), Purpose.REPLICATE)));
+    }
+
+    /** Returns the digests of all recorded images, in batches that fit into one survey. */
+    static List<List<String>> batches(ClusterState state) {
+        return state.images()
+                .values()
+                .flatMap(image -> image.blobs().stream())
+                .map(StoredImage.Blob::digest)
+                .distinct()
+                .gather(Gatherers.windowFixed(ImageLimits.BLOBS))
+                .toList();
+    }
+
+    /** Returns the digests that none of the disks has. */
+    static List<String> missing(List<Disk> disks, List<String> digests) {
+        return digests.stream()
+                .filter(digest -> disks.stream().noneMatch(disk -> disk.sizes().containsKey(digest)))
+                .toList();
+    }
+
+    private static SurveyBlobsRequest request(List<String> digests, Purpose purpose) {
+        return SurveyBlobsRequest.newBuilder()
+                .addAllDigests(digests)
+                .setHold(purpose != Purpose.LIST)
+                .setFetch(purpose == Purpose.REPLICATE)
+                .build();
+    }
+
+    private Map<NodeId, Future<SurveyBlobsReply>> send(SurveyBlobsRequest request) {
+        var pending = new LinkedHashMap<NodeId, Future<SurveyBlobsReply>>();
+        for (NodeId manager : managers.responding()) {
+            managers.channel(manager)
+                    .ifPresent(channel -> pending.put(
+                            manager,
+                            ImageReplicasGrpc.newFutureStub(channel)
+                                    .withDeadlineAfter(ImageLimits.SURVEY.toNanos(), TimeUnit.NANOSECONDS)
+                                    .surveyBlobs(request)));
+        }
+        return pending;
+    }
+}

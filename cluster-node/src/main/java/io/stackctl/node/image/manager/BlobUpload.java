@@ -1,0 +1,114 @@
+package io.stackctl.node.image.manager;
+
+import io.grpc.StatusException;
+import io.grpc.stub.ServerCallStreamObserver;
+import io.grpc.stub.StreamObserver;
+import io.stackctl.node.image.store.BlobRefusal;
+import io.stackctl.node.image.store.BlobStore;
+import io.stackctl.node.image.store.BlobWriter;
+import io.stackctl.wire.BlobChunks;
+import io.stackctl.wire.DecodeException;
+import io.stackctl.wire.proto.UploadBlobPart;
+import io.stackctl.wire.proto.UploadBlobReply;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/** Receives one blob. gRPC delivers a part only after the previous part is written, which bounds the memory. */
+final class BlobUpload implements StreamObserver<UploadBlobPart> {
+    private final BlobStore store;
+    private final BlobSurvey survey;
+    private final ServerCallStreamObserver<UploadBlobReply> client;
+    private Optional<BlobWriter> writer = Optional.empty();
+    private String digest = "";
+    private boolean failed;
+
+    private interface Step {
+        void run() throws IOException, StatusException, DecodeException;
+    }
+
+    /** Must be constructed in the RPC method. */
+    BlobUpload(BlobStore store, BlobSurvey survey, ServerCallStreamObserver<UploadBlobReply> client) {
+        this.store = store;
+        this.survey = survey;
+        this.client = client;
+        client.setOnCancelHandler(this::close);
+        client.setOnCloseHandler(this::close);
+    }
+
+    @Override
+    public void onNext(UploadBlobPart part) {
+        attempt(() -> {
+            if (part.hasStart() && writer.isEmpty()) {
+                var start = part.getStart();
+                ImageService.requireSupport(survey.managers().state().get());
+                BlobErrors.requireDigests(List.of(start.getDigest()));
+                digest = start.getDigest();
+                writer = Optional.of(store.write(digest, start.getOffset(), start.getLeastSize()));
+            } else if (part.hasChunk()) {
+                started().write(BlobChunks.bytes(part.getChunk()));
+            } else {
+                throw BlobErrors.invalid("an upload consists of one start and its chunks");
+            }
+        });
+    }
+
+    @Override
+    public void onCompleted() {
+        attempt(() -> {
+            started().finish();
+            // The blob then survives this leader, even if the rest of the push does not.
+            survey.announce(digest);
+            client.onNext(UploadBlobReply.getDefaultInstance());
+            client.onCompleted();
+        });
+    }
+
+    @Override
+    public void onError(Throwable cause) {
+        close();
+    }
+
+    private BlobWriter started() throws StatusException {
+        return writer.orElseThrow(() -> BlobErrors.invalid("an upload must begin with its start"));
+    }
+
+    private void attempt(Step step) {
+        if (failed) {
+            return;
+        }
+        try {
+            step.run();
+        } catch (StatusException refusal) {
+            fail(refusal);
+        } catch (DecodeException invalid) {
+            fail(BlobErrors.invalid(String.valueOf(invalid.getMessage())));
+        } catch (IOException failure) {
+            if (failure instanceof BlobRefusal refusal && refusal.kind() == BlobRefusal.Kind.NO_ROOM) {
+                freeSpace(failure);
+            }
+            fail(BlobErrors.of(survey.managers().ownName(), failure));
+        }
+    }
+
+    /** A layer that does not fit would otherwise keep the disk full for a day. */
+    private void freeSpace(IOException failure) {
+        try {
+            if (writer.isPresent()) {
+                writer.get().abandon();
+            }
+        } catch (IOException also) {
+            failure.addSuppressed(also);
+        }
+    }
+
+    private void fail(StatusException why) {
+        failed = true;
+        close();
+        client.onError(why);
+    }
+
+    private void close() {
+        writer.ifPresent(BlobWriter::close);
+    }
+}

@@ -1,0 +1,130 @@
+package io.stackctl.node.image.manager;
+
+import io.grpc.Status;
+import io.grpc.StatusException;
+import io.stackctl.cluster.RequestId;
+import io.stackctl.cluster.StoredImage;
+import io.stackctl.node.control.loop.ControlLoop;
+import io.stackctl.node.control.rpc.Replies;
+import io.stackctl.node.image.manager.BlobSurvey.Disk;
+import io.stackctl.node.image.store.BlobStore;
+import io.stackctl.spec.StoredReference;
+import io.stackctl.wire.DecodeException;
+import io.stackctl.wire.ImageConfig;
+import io.stackctl.wire.proto.CommitImageReply;
+import io.stackctl.wire.proto.CommitImageRequest;
+import io.stackctl.wire.proto.ImageDigestsMessage;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/** Records an uploaded image once the leader and a majority of all managers have its blobs on disk. */
+record ImageCommit(BlobStore store, BlobSurvey survey, ControlLoop loop) {
+    CommitImageReply attempt(CommitImageRequest request) throws StatusException, DecodeException, InterruptedException {
+        if (request.getName().length() > ImageLimits.NAME_LENGTH
+                || request.getStack().length() > ImageLimits.NAME_LENGTH) {
+            throw BlobErrors.invalid(
+                    "the name of the image or stack exceeds " + ImageLimits.NAME_LENGTH + " characters");
+        }
+        if (request.getVariantsCount() > ImageConfig.MAX_PLATFORMS) {
+            throw BlobErrors.invalid("an image may have at most " + ImageConfig.MAX_PLATFORMS + " platforms");
+        }
+        var digests = request.getVariantsList().stream()
+                .flatMap(variant -> Stream.concat(Stream.of(variant.getConfig()), variant.getLayersList().stream()))
+                .distinct()
+                .toList();
+        BlobErrors.requireDigests(digests);
+        var disks = survey.query(digests, BlobSurvey.Purpose.REPLICATE);
+        var missing = BlobSurvey.missing(disks, digests);
+        if (!missing.isEmpty()) {
+            return CommitImageReply.newBuilder().addAllMissing(missing).build();
+        }
+        int majority = survey.managers().majority();
+        var refusals = disks.stream()
+                .map(Disk::refusal)
+                .filter(refusal -> !refusal.isEmpty())
+                .toList();
+        var own = disks.getFirst();
+        if (own.has(digests) && disks.stream().filter(disk -> disk.has(digests)).count() >= majority) {
+            return CommitImageReply.newBuilder()
+                    .setReference(record(request, own))
+                    .addAllWarnings(refusals)
+                    .build();
+        }
+        if (!own.refusal().isEmpty() || (!refusals.isEmpty() && disks.size() - refusals.size() < majority)) {
+            throw Status.RESOURCE_EXHAUSTED
+                    .withDescription("the leader and a majority of managers must store the image, but "
+                            + String.join("; ", refusals))
+                    .asException();
+        }
+        return progress(disks, majority);
+    }
+
+    private static CommitImageReply progress(List<Disk> disks, int majority) {
+        var bytes = disks.stream()
+                .map(Disk::bytes)
+                .sorted(Comparator.reverseOrder())
+                .toList();
+        long slowest = bytes.size() < majority ? 0 : bytes.get(majority - 1);
+        return CommitImageReply.newBuilder()
+                .setCopied(Math.min(slowest, disks.getFirst().bytes()))
+                .setTotal(bytes.getFirst())
+                .build();
+    }
+
+    private String record(CommitImageRequest request, Disk own)
+            throws StatusException, DecodeException, InterruptedException {
+        var configs = new ArrayList<ImageConfig>();
+        for (var variant : request.getVariantsList()) {
+            configs.add(config(variant, own));
+        }
+        var reference = StoredReference.of(request.getName(), ImageConfig.imageId(configs))
+                .orElseThrow(() -> BlobErrors.invalid("invalid image name: " + request.getName()))
+                .text();
+        var variants = configs.stream()
+                .sorted(Comparator.comparing(ImageConfig::digest))
+                .map(config -> new StoredImage.Variant(
+                        config.platform(),
+                        blob(config.digest(), own),
+                        config.layers().stream().map(layer -> blob(layer, own)).toList()))
+                .toList();
+        var _ = Replies.await(loop.submit(new ImageRequests.Add(
+                new RequestId(request.getRequestId()),
+                request.getStack(),
+                StoredReference.normalize(request.getName()),
+                reference,
+                variants,
+                request.getTag())));
+        return reference;
+    }
+
+    private ImageConfig config(ImageDigestsMessage variant, Disk own)
+            throws StatusException, DecodeException, InterruptedException {
+        if (blob(variant.getConfig(), own).size() > ImageConfig.MAX_BYTES) {
+            throw BlobErrors.invalid("the image's config exceeds " + (ImageConfig.MAX_BYTES >> 20) + " MiB");
+        }
+        var json = new ByteArrayOutputStream();
+        try {
+            store.read(variant.getConfig(), 0, (bytes, length) -> {
+                json.write(bytes, 0, length);
+                return true;
+            });
+        } catch (IOException failure) {
+            throw BlobErrors.of(survey.managers().ownName(), failure);
+        }
+        var config = ImageConfig.parse(json.toByteArray());
+        // An image's ID is visible in listings, so the ID alone must not give a stack the image of another.
+        if (!config.layers().equals(variant.getLayersList())) {
+            throw BlobErrors.invalid("the layers do not match the image's config");
+        }
+        return config;
+    }
+
+    private static StoredImage.Blob blob(String digest, Disk own) {
+        return new StoredImage.Blob(digest, Objects.requireNonNull(own.sizes().get(digest)));
+    }
+}

@@ -1,0 +1,117 @@
+package io.stackctl.node.image.manager;
+
+import io.grpc.StatusException;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.RequestId;
+import io.stackctl.cluster.StoredImage;
+import io.stackctl.cluster.Table;
+import io.stackctl.node.control.containment.Bug;
+import io.stackctl.node.control.loop.ControlLoop;
+import io.stackctl.node.control.rpc.Replies;
+import io.stackctl.node.image.store.BlobStore;
+import io.stackctl.plan.ImageCatalog;
+import java.io.IOException;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Keeps this manager's blobs equal to those of the recorded images. On the leader, it also removes unused images. */
+final class ImageMaintenance implements Runnable {
+    private static final Logger LOG = LoggerFactory.getLogger(ImageMaintenance.class);
+
+    private final BlobStore store;
+    private final Managers managers;
+    private final BlobFetcher fetcher;
+    private final ControlLoop loop;
+    private final ImageStorage.FreshState fresh;
+    private Table<String, StoredImage> checked = Table.empty();
+    private long nextCheck = System.nanoTime();
+    private String lastWarning = "";
+
+    ImageMaintenance(
+            BlobStore store, Managers managers, BlobFetcher fetcher, ControlLoop loop, ImageStorage.FreshState fresh) {
+        this.store = store;
+        this.managers = managers;
+        this.fetcher = fetcher;
+        this.loop = loop;
+        this.fresh = fresh;
+    }
+
+    @Override
+    public void run() {
+        try {
+            while (true) {
+                TimeUnit.NANOSECONDS.sleep(ImageLimits.MAINTENANCE.toNanos());
+                Bug.in(this::attempt).ifPresent(bug -> warn("internal error: " + bug.cause()));
+            }
+        } catch (InterruptedException _) {
+            // The manager is stopping.
+        }
+    }
+
+    private void attempt() {
+        try {
+            var state = managers.state().get();
+            if (loop.leading()
+                    && !loop.inSafeMode()
+                    && !ImageCatalog.collect(state, InstantSource.system().instant())
+                            .isEmpty()) {
+                var _ = Replies.await(loop.submit(new ImageRequests.Collect(
+                        new RequestId(UUID.randomUUID().toString()))));
+            }
+            if (!state.images().equals(checked) || System.nanoTime() - nextCheck >= 0) {
+                checked = state.images();
+                nextCheck = System.nanoTime() + ImageLimits.DISK_CHECK.toNanos();
+                checkDisk(state);
+            }
+        } catch (StatusException noQuorum) {
+            LOG.debug("image maintenance is postponed: {}", noQuorum.getMessage());
+        } catch (IOException failure) {
+            warn(failure.toString());
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void checkDisk(ClusterState state) throws IOException, StatusException, InterruptedException {
+        var needed = blobs(state);
+        if (!store.garbage(needed.keySet()).isEmpty()) {
+            // A manager that is starting or partitioned does not know every image.
+            needed = blobs(fresh.await());
+            store.collect(needed.keySet());
+        }
+        boolean complete = true;
+        boolean copied = false;
+        for (var blob : needed.entrySet()) {
+            if (store.size(blob.getKey()).isEmpty()) {
+                fetcher.fetch(blob.getKey(), blob.getValue()).ifPresent(this::warn);
+                boolean present = store.size(blob.getKey()).isPresent();
+                complete &= present;
+                copied |= present;
+            }
+        }
+        if (complete && copied) {
+            lastWarning = "";
+            LOG.info("copied the missing image layers from other managers");
+        }
+    }
+
+    private static Map<String, Long> blobs(ClusterState state) {
+        var sizes = new HashMap<String, Long>();
+        state.images().forEach(image -> image.blobs().forEach(blob -> sizes.put(blob.digest(), blob.size())));
+        return sizes;
+    }
+
+    /** Figures such as the free space change with every attempt, and do not make a warning new. */
+    private void warn(String why) {
+        var kind = why.replaceAll("\\d+", "");
+        if (!kind.equals(lastWarning)) {
+            lastWarning = kind;
+            LOG.warn("cannot maintain the stored images: {}", why);
+        }
+    }
+}

@@ -1,0 +1,144 @@
+package io.stackctl.node.image.manager;
+
+import io.stackctl.cluster.Answered;
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.RequestId;
+import io.stackctl.cluster.Revision;
+import io.stackctl.cluster.StoredImage;
+import io.stackctl.node.control.loop.Request;
+import io.stackctl.node.control.loop.RequestError;
+import io.stackctl.plan.ImageCatalog;
+import io.stackctl.spec.StoredReference;
+import io.stackctl.wire.ImageConfig;
+import java.util.List;
+import java.util.Optional;
+
+/** The requests that change the recorded images. */
+final class ImageRequests {
+    private static final int SHORTEST_ID = 4;
+
+    private ImageRequests() {}
+
+    /** Records an image whose blobs a majority of managers has. */
+    record Add(
+            RequestId id, String stack, String name, String reference, List<StoredImage.Variant> variants, boolean tag)
+            implements Request<Revision> {
+        @Override
+        public String reason() {
+            return "push image " + name;
+        }
+
+        @Override
+        public Planned<Revision> plan(ClusterState state, Context context) {
+            var now = context.now();
+            // The hold protects an image until its first deploy. One that is uploaded again has had that.
+            var hold = Optional.of(now.plus(ImageLimits.UNUSED))
+                    .filter(_ -> !tag && !ImageCatalog.users(state).containsKey(reference));
+            var image = new StoredImage(stack, name, reference, variants, tag, now, hold);
+            if (state.images().size() >= ImageLimits.IMAGES && !state.images().contains(image.key())) {
+                return refused(
+                        RequestError.Kind.CONFLICT,
+                        "the cluster already stores " + ImageLimits.IMAGES
+                                + " images, which is the limit; remove some with stackctl image rm");
+            }
+            return accepted(ImageCatalog.add(state, image));
+        }
+
+        @Override
+        public Revision again(Answered result) {
+            return result.revision();
+        }
+    }
+
+    /** Removes the image with a tag, a reference or an ID. */
+    record Remove(RequestId id, String stack, String image, boolean force) implements Request<Revision> {
+        @Override
+        public String reason() {
+            return "remove image " + image;
+        }
+
+        @Override
+        public Planned<Revision> plan(ClusterState state, Context context) {
+            var named = state.images().values().filter(this::matches).toList();
+            var own = named.stream().filter(one -> one.stack().equals(stack)).toList();
+            var tagged =
+                    own.stream().filter(one -> one.tagged() && hasName(one)).toList();
+            var found = tagged.isEmpty() ? own : tagged;
+            if (found.isEmpty()) {
+                boolean elsewhere = stack.isEmpty() && !named.isEmpty();
+                return refused(
+                        RequestError.Kind.NOT_FOUND,
+                        "no such image: " + image
+                                + (elsewhere ? "; it belongs to a stack, which you must specify with --stack" : ""));
+            }
+            if (found.size() > 1) {
+                return refused(
+                        RequestError.Kind.INVALID,
+                        image + " matches " + found.size() + " images; specify one by the reference that"
+                                + " stackctl image ls -q prints");
+            }
+            return remove(state, found.getFirst());
+        }
+
+        private Planned<Revision> remove(ClusterState state, StoredImage found) {
+            var users = ImageCatalog.users(state).get(found.reference());
+            if (users == null) {
+                return accepted(List.of(new Change.RemoveImage(found.key())));
+            }
+            if (force && found.tagged()) {
+                return accepted(List.of(new Change.PutImage(found.withTag(false))));
+            }
+            return refused(
+                    RequestError.Kind.CONFLICT,
+                    "image " + image + " is needed by a current or retained revision of " + String.join(", ", users)
+                            + (found.tagged()
+                                    ? "; use --force to remove its tag now, and the image with the last such revision"
+                                    : "; it is removed with the last such revision"));
+        }
+
+        private boolean matches(StoredImage one) {
+            var prefix =
+                    image.startsWith(ImageConfig.ALGORITHM) ? image.substring(ImageConfig.ALGORITHM.length()) : image;
+            return hasName(one)
+                    || one.reference().equals(image)
+                    || (prefix.length() >= SHORTEST_ID
+                            && one.reference().contains("@" + ImageConfig.ALGORITHM + prefix));
+        }
+
+        private boolean hasName(StoredImage one) {
+            return one.name().equals(StoredReference.normalize(image));
+        }
+
+        @Override
+        public Revision again(Answered result) {
+            return result.revision();
+        }
+    }
+
+    /** Removes the images that nothing needs. */
+    record Collect(RequestId id) implements Request<Revision> {
+        @Override
+        public String reason() {
+            return "collect images";
+        }
+
+        @Override
+        public Planned<Revision> plan(ClusterState state, Context context) {
+            return accepted(ImageCatalog.collect(state, context.now()));
+        }
+
+        @Override
+        public Revision again(Answered result) {
+            return result.revision();
+        }
+    }
+
+    private static Request.Planned<Revision> accepted(List<Change> changes) {
+        return new Request.Planned.Accepted<>(changes, revision -> revision);
+    }
+
+    private static Request.Planned<Revision> refused(RequestError.Kind kind, String why) {
+        return new Request.Planned.Refused<>(RequestError.of(kind, why));
+    }
+}

@@ -1,0 +1,103 @@
+package io.stackctl.node.image.manager;
+
+import io.grpc.Status;
+import io.grpc.StatusException;
+import io.grpc.stub.ServerCallStreamObserver;
+import io.grpc.stub.StreamObserver;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.RequestId;
+import io.stackctl.cluster.StoredImage;
+import io.stackctl.node.control.loop.ControlLoop;
+import io.stackctl.node.control.rpc.Replies;
+import io.stackctl.node.image.store.BlobStore;
+import io.stackctl.node.trust.Principal;
+import io.stackctl.wire.proto.BlobMessage;
+import io.stackctl.wire.proto.CommitImageReply;
+import io.stackctl.wire.proto.CommitImageRequest;
+import io.stackctl.wire.proto.FindBlobsReply;
+import io.stackctl.wire.proto.FindBlobsRequest;
+import io.stackctl.wire.proto.ImagesGrpc;
+import io.stackctl.wire.proto.ListImagesReply;
+import io.stackctl.wire.proto.ListImagesRequest;
+import io.stackctl.wire.proto.RemoveImageReply;
+import io.stackctl.wire.proto.RemoveImageRequest;
+import io.stackctl.wire.proto.UploadBlobPart;
+import io.stackctl.wire.proto.UploadBlobReply;
+import java.io.IOException;
+
+/** Serves the {@code image} commands. */
+final class ImageService extends ImagesGrpc.ImagesImplBase {
+    private final BlobStore store;
+    private final BlobSurvey survey;
+    private final ControlLoop loop;
+
+    ImageService(BlobStore store, BlobSurvey survey, ControlLoop loop) {
+        this.store = store;
+        this.survey = survey;
+        this.loop = loop;
+    }
+
+    static void requireSupport(ClusterState state) throws StatusException {
+        if (state.settings().format() < StoredImage.FORMAT) {
+            throw Status.FAILED_PRECONDITION
+                    .withDescription("the cluster cannot store images until every manager is upgraded;"
+                            + " upgrade the managers, or use a registry")
+                    .asException();
+        }
+    }
+
+    private ClusterState state() {
+        return survey.managers().state().get();
+    }
+
+    @Override
+    public void findBlobs(FindBlobsRequest request, StreamObserver<FindBlobsReply> observer) {
+        Replies.respond(observer, () -> {
+            requireSupport(state());
+            var digests = request.getDigestsList();
+            BlobErrors.requireDigests(digests);
+            var reply = FindBlobsReply.newBuilder();
+            try {
+                for (var digest : BlobSurvey.missing(survey.query(digests, BlobSurvey.Purpose.HOLD), digests)) {
+                    reply.addMissing(BlobMessage.newBuilder().setDigest(digest).setSize(store.partialSize(digest)));
+                }
+            } catch (IOException failure) {
+                throw BlobErrors.of(survey.managers().ownName(), failure);
+            }
+            return reply.build();
+        });
+    }
+
+    @Override
+    public StreamObserver<UploadBlobPart> uploadBlob(StreamObserver<UploadBlobReply> observer) {
+        return new BlobUpload(store, survey, (ServerCallStreamObserver<UploadBlobReply>) observer);
+    }
+
+    @Override
+    public void commitImage(CommitImageRequest request, StreamObserver<CommitImageReply> observer) {
+        Replies.respond(observer, () -> {
+            requireSupport(state());
+            return new ImageCommit(store, survey, loop).attempt(request);
+        });
+    }
+
+    @Override
+    public void listImages(ListImagesRequest request, StreamObserver<ListImagesReply> observer) {
+        Replies.respond(observer, () -> ImageListing.of(Principal.current().visible(state()), survey));
+    }
+
+    @Override
+    public void removeImage(RemoveImageRequest request, StreamObserver<RemoveImageReply> observer) {
+        Replies.respond(observer, () -> {
+            if (request.getImage().length() > 2 * ImageLimits.NAME_LENGTH) {
+                throw BlobErrors.invalid("the image name is too long");
+            }
+            var _ = Replies.await(loop.submit(new ImageRequests.Remove(
+                    new RequestId(request.getRequestId()),
+                    request.getStack(),
+                    request.getImage(),
+                    request.getForce())));
+            return RemoveImageReply.getDefaultInstance();
+        });
+    }
+}

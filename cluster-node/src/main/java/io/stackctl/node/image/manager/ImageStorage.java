@@ -1,0 +1,86 @@
+package io.stackctl.node.image.manager;
+
+import io.grpc.BindableService;
+import io.grpc.StatusException;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.node.control.leader.Peers;
+import io.stackctl.node.control.loop.ControlLoop;
+import io.stackctl.node.control.rpc.Replies;
+import io.stackctl.node.image.store.BlobStore;
+import io.stackctl.node.limits.Limits;
+import java.nio.file.Path;
+import java.util.function.Supplier;
+
+/** The part of a manager that stores images. Contains only wiring. */
+public final class ImageStorage implements AutoCloseable {
+    private final BlobFetcher fetcher;
+    private final ReplicaService replicas;
+    private final ImageService images;
+    private final SourceService source;
+    private final SoleCopies soleCopies;
+    private final Thread maintenance;
+
+    /** Returns a state that includes every write acknowledged before the call. */
+    public interface FreshState {
+        ClusterState await() throws StatusException, InterruptedException;
+    }
+
+    public ImageStorage(Path directory, Peers peers, ControlLoop loop, Supplier<ClusterState> state, FreshState fresh) {
+        var store = BlobStore.in(directory);
+        var managers = new Managers(peers, state);
+        FreshState loaded = () -> {
+            var latest = fresh.await();
+            // A single manager needs no quorum, but has no state until it has replayed its log and leads.
+            if (latest.settings().id().isEmpty() || (managers.count() == 1 && !loop.leading())) {
+                throw Replies.noLeader();
+            }
+            return state.get();
+        };
+        this.fetcher = new BlobFetcher(store, managers);
+        this.replicas = new ReplicaService(store, managers, fetcher);
+        var survey = new BlobSurvey(managers, replicas);
+        this.soleCopies = new SoleCopies(survey);
+        this.images = new ImageService(store, survey, loop);
+        this.source = new SourceService(store, survey, fetcher, loaded);
+        this.maintenance = Thread.ofVirtual()
+                .name("image-maintenance")
+                .unstarted(new ImageMaintenance(store, managers, fetcher, loop, loaded));
+    }
+
+    public void start() {
+        maintenance.start();
+    }
+
+    /** Fails if an image would be lost without this manager. */
+    public void requireCopiesElsewhere(NodeId manager) throws StatusException, InterruptedException {
+        soleCopies.requireNone(manager);
+    }
+
+    /** Must be served by the leader. */
+    public BindableService forClients() {
+        return images;
+    }
+
+    public BindableService forAgents() {
+        return source;
+    }
+
+    public BindableService forManagers() {
+        return replicas;
+    }
+
+    /** Waits for the maintenance to end, because the directory may be deleted next. */
+    @Override
+    public void close() {
+        maintenance.interrupt();
+        fetcher.close();
+        try {
+            if (maintenance.isAlive()) {
+                var _ = maintenance.join(Limits.CLOSE_WAIT);
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

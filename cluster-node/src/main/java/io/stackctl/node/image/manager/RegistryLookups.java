@@ -1,0 +1,94 @@
+package io.stackctl.node.image.manager;
+
+import io.stackctl.node.docker.RegistryImage;
+import io.stackctl.node.docker.RegistryLimits;
+import io.stackctl.node.docker.RegistryLogin;
+import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.node.image.engine.RegistryAccess;
+import io.stackctl.node.image.manager.ImageDigests.Registry;
+import io.stackctl.spec.Immutable;
+import io.stackctl.spec.ServiceSpec;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * The results of registry lookups, by requested image name.
+ *
+ * @param refused for each failed lookup, the reason and the remedy
+ */
+record RegistryLookups(SortedMap<String, RegistryImage> found, SortedMap<String, String> refused) {
+    /** Registry lookups have their own timeout; this one covers an engine that ignores it. */
+    private static final long WAIT_NANOS =
+            RegistryLimits.RESPONSE_TIMEOUT.plusSeconds(1).toNanos();
+
+    RegistryLookups {
+        found = Immutable.sorted((Map<String, RegistryImage>) found);
+        refused = Immutable.sorted((Map<String, String>) refused);
+    }
+
+    /**
+     * Looks up all images in parallel. Services with the same image share one lookup, which uses the first credentials
+     * found.
+     */
+    static RegistryLookups of(Registry registry, Collection<ServiceSpec> services, RequestLogins logins) {
+        var queries = new TreeMap<String, Optional<RegistryLogin>>();
+        for (var service : services) {
+            queries.merge(service.container().image(), logins.find(service), (first, next) -> first.or(() -> next));
+        }
+        var found = new TreeMap<String, RegistryImage>();
+        var refused = new TreeMap<String, String>();
+        try (var executor = Executors.newVirtualThreadPerTaskExecutor()) {
+            var pending = new TreeMap<String, Future<Optional<RegistryImage>>>();
+            queries.forEach((image, login) -> {
+                Callable<Optional<RegistryImage>> lookup = () -> registry.lookUp(image, login);
+                pending.put(image, executor.submit(lookup));
+            });
+            long end = System.nanoTime() + WAIT_NANOS;
+            pending.forEach((image, response) -> {
+                try {
+                    await(response, end - System.nanoTime()).ifPresent(there -> found.put(image, there));
+                } catch (RuntimeFailure failure) {
+                    boolean known =
+                            queries.getOrDefault(image, Optional.empty()).isPresent();
+                    refused.put(image, reason(image, failure, known));
+                }
+            });
+            executor.shutdownNow();
+        }
+        return new RegistryLookups(found, refused);
+    }
+
+    private static String reason(String image, RuntimeFailure failure, boolean known) {
+        return RegistryAccess.safeMessage(failure) + "; "
+                + (failure.kind() == RuntimeFailure.Kind.LOGIN
+                        ? RegistryAccess.remedy(image, known)
+                        : "cannot check for a newer image");
+    }
+
+    private static Optional<RegistryImage> await(Future<Optional<RegistryImage>> response, long nanos)
+            throws RuntimeFailure {
+        try {
+            return response.get(Math.max(0, nanos), TimeUnit.NANOSECONDS);
+        } catch (TimeoutException _) {
+            response.cancel(true);
+            throw new RuntimeFailure(RuntimeFailure.Kind.BROKEN, "the engine did not respond in time");
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new RuntimeFailure(RuntimeFailure.Kind.BROKEN, "the lookup was interrupted");
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof RuntimeFailure refused) {
+                throw refused;
+            }
+            throw new IllegalStateException("unexpected exception during a registry lookup", e);
+        }
+    }
+}

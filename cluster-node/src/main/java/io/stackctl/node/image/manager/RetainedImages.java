@@ -1,0 +1,25 @@
+package io.stackctl.node.image.manager;
+
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.node.image.engine.ImageUsers;
+import io.stackctl.text.ImageName;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Finds the images that nodes must keep, because a service, a task or a retained revision uses them. */
+public final class RetainedImages {
+    private RetainedImages() {}
+
+    /** Returns the references to these repositories, and those that are image IDs. See {@link ImageUsers#repository}. */
+    public static List<String> in(ClusterState state, Set<String> repositories) {
+        return state.specs()
+                .values()
+                .flatMap(spec -> Stream.concat(
+                        Stream.of(spec.container().image()),
+                        spec.container().command().hooks().preStart().stream().flatMap(hook -> hook.image().stream())))
+                .distinct()
+                .filter(image -> ImageName.isId(image) || repositories.contains(ImageUsers.repository(image)))
+                .toList();
+    }
+}

@@ -1,0 +1,28 @@
+package io.stackctl.node.image.manager;
+
+import io.grpc.Status;
+import io.grpc.StatusException;
+import io.stackctl.cluster.NodeId;
+
+/** Keeps a manager from being demoted while it has the only copy of a blob, because a worker deletes its blobs. */
+record SoleCopies(BlobSurvey survey) {
+    void requireNone(NodeId demoted) throws StatusException, InterruptedException {
+
+        if (survey.managers().count() == 1) {
+            // The last manager cannot be demoted anyway, which is the better explanation.
+            return;
+        }
+        for (var batch : BlobSurvey.batches(survey.managers().state().get())) {
+            var disks = survey.query(batch, BlobSurvey.Purpose.LIST);
+            var others = disks.stream()
+                    .filter(disk -> !disk.manager().equals(demoted))
+                    .toList();
+            if (!BlobSurvey.missing(others, batch).equals(BlobSurvey.missing(disks, batch))) {
+                throw Status.FAILED_PRECONDITION
+                        .withDescription("manager " + survey.managers().name(demoted) + " has the only copy of an"
+                                + " image; wait until stackctl image ls shows more copies, or use --force")
+                        .asException();
+            }
+        }
+    }
+}

@@ -1,0 +1,47 @@
+package io.stackctl.node.image.manager;
+
+import io.stackctl.spec.ServiceSpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * Images whose current digest could not be obtained from their registry. They must not be reported as unchanged.
+ *
+ * @param services the names of the services that use these images
+ * @param warnings one warning per image
+ */
+public record UncheckedImages(List<String> services, List<String> warnings) {
+    public static final UncheckedImages NONE = new UncheckedImages(List.of(), List.of());
+
+    private static final int NAMED = 5;
+
+    public UncheckedImages {
+        services = List.copyOf(services);
+        warnings = List.copyOf(warnings);
+    }
+
+    static UncheckedImages of(List<ServiceSpec> requested, RegistryLookups lookups) {
+        var services = new ArrayList<String>();
+        var warnings = new ArrayList<String>();
+        lookups.refused().forEach((image, reason) -> {
+            var names = requested.stream()
+                    .filter(service -> service.container().image().equals(image) && ImageDigests.pinnable(service))
+                    .map(ServiceSpec::name)
+                    .toList();
+            if (names.isEmpty()) {
+                return; // The compose file already pins this image.
+            }
+            services.addAll(names);
+            warnings.add("cannot resolve the digest of image " + image + " for " + named(names) + ": " + reason);
+        });
+        return new UncheckedImages(services, warnings);
+    }
+
+    private static String named(List<String> services) {
+        int more = services.size() - NAMED;
+        return (services.size() == 1 ? "service " : "services ")
+                + services.stream().limit(NAMED).collect(Collectors.joining(", "))
+                + (more > 0 ? " and " + more + " more" : "");
+    }
+}

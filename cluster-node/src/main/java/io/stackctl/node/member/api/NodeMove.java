@@ -1,0 +1,106 @@
+package io.stackctl.node.member.api;
+
+import io.grpc.StatusException;
+import io.stackctl.node.dataplane.ClientPathFile;
+import io.stackctl.node.dataplane.rules.ClientPath;
+import io.stackctl.node.member.ClusterInit;
+import io.stackctl.node.member.DataFiles;
+import io.stackctl.node.member.Membership;
+import io.stackctl.node.member.host.HostAddresses;
+import io.stackctl.node.member.identity.NodeConfig;
+import io.stackctl.node.member.identity.NodeIdentity;
+import io.stackctl.node.member.peer.KnownManagers;
+import io.stackctl.node.store.StoreException;
+import io.stackctl.node.trust.PeerAddress;
+import io.stackctl.wire.proto.MoveNodeRequest;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A change of a node's addresses that keeps its identity. The other nodes learn of it when the node connects, which
+ * needs neither cluster state nor a quorum, so it works before or after the host's address changes.
+ *
+ * @param identity the node's new identity
+ * @param manager the manager to contact; empty to use the known managers
+ * @param ports how the node routes published ports; empty for no change
+ */
+public record NodeMove(NodeIdentity identity, Optional<PeerAddress> manager, Optional<ClientPath> ports) {
+    /** Validates the request before anything changes. */
+    public static NodeMove of(MoveNodeRequest request, NodeIdentity before) throws StatusException {
+        try {
+            var listen = listen(request, before);
+            var next = before.at(listen, address(request, before, listen));
+            return new NodeMove(
+                    request.getDataPathAddress().isEmpty()
+                            ? next
+                            : next.withDataPath(HostAddresses.dataPath(request.getDataPathAddress(), next.address())),
+                    manager(request),
+                    ports(request));
+        } catch (HostAddresses.InvalidAddressException unclear) {
+            throw ClusterInit.invalid(String.valueOf(unclear.getMessage()));
+        }
+    }
+
+    private static PeerAddress listen(MoveNodeRequest request, NodeIdentity before)
+            throws HostAddresses.InvalidAddressException {
+        if (!request.getListenAddress().isEmpty()) {
+            return HostAddresses.listening(request.getListenAddress());
+        }
+        boolean onlyThere = before.listen().host().equals(before.address().host());
+        if (request.getAdvertiseAddress().isEmpty() || !onlyThere) {
+            return before.listen();
+        }
+        // The node listened only on its old advertise address, which the host no longer has.
+        var next = HostAddresses.advertised(request.getAdvertiseAddress(), before.listen());
+        return before.listen().withHost(next.host());
+    }
+
+    private static PeerAddress address(MoveNodeRequest request, NodeIdentity before, PeerAddress listen)
+            throws HostAddresses.InvalidAddressException {
+        if (!request.getAdvertiseAddress().isEmpty()) {
+            return HostAddresses.advertised(request.getAdvertiseAddress(), listen);
+        }
+        boolean samePort = before.address().port() == before.listen().port();
+        return samePort ? new PeerAddress(before.address().host(), listen.port()) : before.address();
+    }
+
+    private static Optional<PeerAddress> manager(MoveNodeRequest request) throws StatusException {
+        if (request.getManager().isEmpty()) {
+            return Optional.empty();
+        }
+        var manager = PeerAddress.parse(request.getManager())
+                .filter(address -> !address.host().isEmpty())
+                .orElseThrow(() -> ClusterInit.invalid(
+                        "invalid manager address " + request.getManager() + ": expected HOST:PORT"));
+        return Optional.of(manager);
+    }
+
+    private static Optional<ClientPath> ports(MoveNodeRequest request) throws StatusException {
+        if (request.getPublishedPorts().isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(ClientPath.parse(request.getPublishedPorts())
+                .orElseThrow(() -> ClusterInit.invalid("invalid routing mode for published ports: "
+                        + request.getPublishedPorts() + ": expected nftables or proxy")));
+    }
+
+    /** Saves the change to disk, so that the node uses the new addresses even after a crash. */
+    public void write(NodeConfig config) throws StoreException {
+        try {
+            if (manager.isPresent()) {
+                KnownManagers.write(config.dataDirectory().resolve(Membership.MANAGERS), List.of(manager.get()));
+            }
+            // The operator vouches for this host and its address.
+            Files.deleteIfExists(DataFiles.seenAddress(config.dataDirectory()));
+            Files.deleteIfExists(DataFiles.suspension(config.dataDirectory()));
+            if (ports.isPresent()) {
+                new ClientPathFile(DataFiles.clientPath(config.dataDirectory())).set(ports.get());
+            }
+        } catch (IOException failure) {
+            throw new StoreException("cannot save the node's new settings: " + failure.getMessage(), failure);
+        }
+        identity.write(config.dataDirectory());
+    }
+}

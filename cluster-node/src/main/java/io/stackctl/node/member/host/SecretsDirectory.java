@@ -1,0 +1,92 @@
+package io.stackctl.node.member.host;
+
+import io.stackctl.node.docker.mount.TmpfsMount;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the secrets tmpfs outside the run directory, which tasks mount to reach the daemon's sockets.
+ *
+ * <p>The tmpfs used to be {@code RUN_DIR/secrets}. That path remains as a symbolic link, which leads nowhere inside a
+ * container: the engine resolves it for existing containers, and an earlier version finds its files after a downgrade.
+ */
+public final class SecretsDirectory {
+    private static final Logger LOG = LoggerFactory.getLogger(SecretsDirectory.class);
+
+    /** The host's root directory, even for a daemon in a container, which shares the host's PID namespace. */
+    private static final Path HOST = Path.of("/proc/1/root");
+
+    private final Path run;
+    private final Path link;
+    private final Path parent;
+    private final Path directory;
+
+    public SecretsDirectory(Path runDirectory) {
+        this.run = runDirectory.toAbsolutePath().normalize();
+        this.link = run.resolve("secrets");
+        this.parent = Path.of(run + "-private");
+        this.directory = parent.resolve("secrets");
+    }
+
+    /** Returns the directory for the tmpfs, after moving a tmpfs of an earlier version there. */
+    public Path prepare() throws IOException {
+        Files.createDirectories(run);
+        Files.createDirectories(directory);
+        if (onHost(run) && !onHost(parent)) {
+            LOG.warn(
+                    "the Docker Engine cannot see {}, so secrets stay in {}, where a task that mounts {} can read them; recreate the daemon's container with -v {}:{}:rshared",
+                    parent,
+                    link,
+                    run,
+                    parent,
+                    parent);
+            if (Files.isSymbolicLink(link)) {
+                Files.delete(link);
+            }
+            return link;
+        }
+        if (Files.isDirectory(link, LinkOption.NOFOLLOW_LINKS)) {
+            move();
+        }
+        if (!Files.exists(link, LinkOption.NOFOLLOW_LINKS)) {
+            Files.createSymbolicLink(link, directory);
+        }
+        return directory;
+    }
+
+    /** Running containers keep their files, because it stays the same file system. Safe to repeat after a crash. */
+    private void move() throws IOException {
+        var memory = new TmpfsMount();
+        if (memory.mounted(link)) {
+            if (!Files.isSameFile(link, directory)) {
+                memory.bind(link, directory);
+            }
+            memory.detach(link);
+        }
+        try {
+            // Deleting the mount point also removes the tmpfs from running containers that mounted the run directory.
+            Files.delete(link);
+        } catch (IOException inUse) {
+            LOG.warn("cannot remove {}; tasks that mount {} may still see secrets: {}", link, run, inUse.toString());
+        }
+    }
+
+    /** Unmounts the tmpfs and returns the reason if it is still mounted. */
+    public Optional<String> drop() {
+        var left = SecretsTmpfs.drop(directory);
+        return left.isPresent() || Files.isSymbolicLink(link) ? left : SecretsTmpfs.drop(link);
+    }
+
+    private static boolean onHost(Path path) {
+        try {
+            return Files.isSameFile(path, Path.of(HOST + path.toRealPath().toString()));
+        } catch (IOException absentOrForbidden) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,194 @@
+package io.stackctl.node.member.identity;
+
+import io.stackctl.node.metrics.MetricsAddress;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The daemon's configuration, from its command line and environment.
+ *
+ * @param dataDirectory holds the node's identity, Raft log and snapshots; survives reboots
+ * @param runDirectory holds the local sockets; the tmpfs for secret files is next to it; empty after a reboot
+ * @param socket where the CLI and this node's agent reach the daemon
+ * @param credentials the directory in which a supervisor passes secrets to the daemon; systemd's CREDENTIALS_DIRECTORY
+ * @param engine the engine's address, such as {@code unix:///var/run/docker.sock}
+ * @param metrics the metrics address; empty if disabled
+ * @param dockerApi the address for remote Docker API clients; empty if disabled
+ * @param safeMode as the leader, this manager serves reads, backups and removals, and reconciles nothing
+ */
+public record NodeConfig(
+        Path dataDirectory,
+        Path runDirectory,
+        Path socket,
+        String engine,
+        Optional<Path> credentials,
+        Optional<MetricsAddress> metrics,
+        Optional<DockerApiAddress> dockerApi,
+        boolean safeMode) {
+
+    /** Creates a configuration without safe mode. */
+    public NodeConfig(
+            Path dataDirectory,
+            Path runDirectory,
+            Path socket,
+            String engine,
+            Optional<Path> credentials,
+            Optional<MetricsAddress> metrics,
+            Optional<DockerApiAddress> dockerApi) {
+        this(dataDirectory, runDirectory, socket, engine, credentials, metrics, dockerApi, false);
+    }
+    /** Creates a configuration with only the local sockets. */
+    public NodeConfig(Path dataDirectory, Path runDirectory, Path socket, String engine, Optional<Path> credentials) {
+        this(dataDirectory, runDirectory, socket, engine, credentials, Optional.empty(), Optional.empty());
+    }
+
+    /** Where the daemon serves the Docker Engine API. */
+    public Path dockerSocket() {
+        return runDirectory.resolve("docker.sock");
+    }
+
+    private static final String CREDENTIALS = "CREDENTIALS_DIRECTORY";
+    private static final String DATA = "/var/lib/stackctl";
+    private static final String RUN = "/run/stackctl";
+    private static final String ENGINE = "unix:///var/run/docker.sock";
+    private static final String UNIX = "unix://";
+
+    /** The result of parsing the arguments. */
+    public sealed interface Parsed {
+        record Valid(NodeConfig config) implements Parsed {}
+
+        /** The message states the error and what is allowed. */
+        record Invalid(String sentence) implements Parsed {}
+
+        record Help() implements Parsed {}
+    }
+
+    public static final String USAGE = """
+            Usage: stackd [--data-dir DIR] [--run-dir DIR] [--host unix://PATH] [--docker-host ADDRESS]
+                          [--metrics-addr [HOST:]PORT]
+                          [--docker-listen [ADDRESS:]PORT [--docker-name NAME,...]] [--safe-mode]
+
+            The stackctl daemon. Runs on every node, usually started by `stackctl swarm init` or by its systemd unit.
+
+              --data-dir DIR         Directory for the node's identity, Raft log and snapshots (default /var/lib/stackctl)
+              --run-dir DIR          Directory for the sockets (default /run/stackctl); secret files go in DIR-private
+              --host unix://PATH     Local socket for the CLI (default RUN_DIR/stackctl.sock)
+              --docker-host ADDRESS  Address of the local Docker Engine (default unix:///var/run/docker.sock)
+              --metrics-addr [HOST:]PORT
+                                     Serve Prometheus metrics, /healthz and /readyz; on localhost only unless HOST
+                                     is given (default: disabled)
+              --docker-listen [ADDRESS:]PORT
+                                     On a manager, serve the Docker API over mutual TLS. Create client certificates
+                                     with stackctl swarm client create (default: disabled; Docker uses port 2376)
+              --docker-name NAME,... Additional hostnames and IP addresses that Docker API clients use for this host
+              --safe-mode
+                                     On a manager, serve only reads, backups and rm, and do not reconcile. Containers
+                                     keep running. Use this to recover from a bug that stops the managers
+
+            A locked manager reads its unlock key from $CREDENTIALS_DIRECTORY/stackctl-unlock-key, which systemd provides.
+            """;
+
+    /** Parses the process arguments. Accepts both {@code --name value} and {@code --name=value}. */
+    public static Parsed parse(String[] arguments, Map<String, String> environment) {
+        var data = Optional.<String>empty();
+        var run = Optional.<String>empty();
+        var host = Optional.<String>empty();
+        var engine = Optional.<String>empty();
+        var metrics = Optional.<String>empty();
+        var listen = Optional.<String>empty();
+        var names = Optional.<String>empty();
+        boolean safeMode = false;
+        for (int at = 0; at < arguments.length; at++) {
+            var name = arguments[at];
+            Optional<String> value = Optional.empty();
+            int equals = name.indexOf('=');
+            if (equals > 0) {
+                value = Optional.of(name.substring(equals + 1));
+                name = name.substring(0, equals);
+            } else if (at + 1 < arguments.length) {
+                value = Optional.of(arguments[at + 1]);
+            }
+            if (name.equals("--help") || name.equals("-h")) {
+                return new Parsed.Help();
+            }
+            if (name.equals("--safe-mode")) {
+                if (equals > 0) {
+                    return new Parsed.Invalid("option --safe-mode takes no value; see stackd --help");
+                }
+                safeMode = true;
+                continue;
+            }
+            if (value.isEmpty() || value.get().isEmpty()) {
+                return new Parsed.Invalid("option " + name + " needs a value; see stackd --help");
+            }
+            switch (name) {
+                case "--data-dir" -> data = value;
+                case "--run-dir" -> run = value;
+                case "--host" -> host = value;
+                case "--docker-host" -> engine = value;
+                case "--metrics-addr" -> metrics = value;
+                case "--docker-listen" -> listen = value;
+                case "--docker-name" -> names = value;
+                default -> {
+                    return new Parsed.Invalid("unknown option " + name + "; see stackd --help");
+                }
+            }
+            at += equals > 0 ? 0 : 1;
+        }
+        var own = names.map(text -> List.of(text.split(",", -1))).orElse(List.of());
+        if (listen.isEmpty() && names.isPresent()) {
+            return new Parsed.Invalid("--docker-name needs --docker-listen; see stackd --help");
+        }
+        var problem =
+                own.stream().filter(name -> !DockerApiAddress.isName(name)).findFirst();
+        if (problem.isPresent()) {
+            return new Parsed.Invalid(
+                    "--docker-name takes hostnames or IP addresses of this host, not " + problem.get());
+        }
+        var dockerApi = listen.flatMap(address -> DockerApiAddress.parse(address, own));
+        if (listen.isPresent() && dockerApi.isEmpty()) {
+            return new Parsed.Invalid("--docker-listen takes PORT or ADDRESS:PORT, not " + listen.get());
+        }
+        return config(
+                data,
+                run,
+                host,
+                engine,
+                metrics,
+                Optional.ofNullable(environment.get(CREDENTIALS)).map(Path::of),
+                dockerApi,
+                safeMode);
+    }
+
+    private static Parsed config(
+            Optional<String> data,
+            Optional<String> run,
+            Optional<String> host,
+            Optional<String> engine,
+            Optional<String> metrics,
+            Optional<Path> credentials,
+            Optional<DockerApiAddress> dockerApi,
+            boolean safeMode) {
+        var runDirectory = Path.of(run.orElse(RUN)).toAbsolutePath();
+        if (host.isPresent() && !host.get().startsWith(UNIX)) {
+            return new Parsed.Invalid("--host takes unix://PATH, not " + host.get());
+        }
+        var served = metrics.flatMap(MetricsAddress::parse);
+        if (metrics.isPresent() && served.isEmpty()) {
+            return new Parsed.Invalid("--metrics-addr takes PORT or HOST:PORT, not " + metrics.get());
+        }
+        var socket = host.map(address -> Path.of(address.substring(UNIX.length())))
+                .orElse(runDirectory.resolve("stackctl.sock"));
+        return new Parsed.Valid(new NodeConfig(
+                Path.of(data.orElse(DATA)).toAbsolutePath(),
+                runDirectory,
+                socket.toAbsolutePath(),
+                engine.orElse(ENGINE),
+                credentials,
+                served,
+                dockerApi,
+                safeMode));
+    }
+}

@@ -1,0 +1,98 @@
+package io.stackctl.node.member.peer;
+
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.node.agent.link.ManagerChannels;
+import io.stackctl.node.member.identity.MemberLimits;
+import io.stackctl.wire.proto.AgentsGrpc;
+import io.stackctl.wire.proto.NodePathMessage;
+import io.stackctl.wire.proto.ProbeNodesReply;
+import io.stackctl.wire.proto.ProbeOwnPathsRequest;
+import io.stackctl.wire.proto.ProbedNodeMessage;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * Checks overlay network connectivity between a node that has just joined and the other nodes. NAT or a firewall can
+ * block it even though the node reaches the managers.
+ */
+public final class JoinConnectivityCheck {
+    private final NodeId self;
+    private final ManagerChannels managers;
+    private final Supplier<Optional<Boolean>> others;
+
+    /** {@code others} supplies whether there are other nodes to reach; empty until the managers have sent that. */
+    public JoinConnectivityCheck(NodeId self, ManagerChannels managers, Supplier<Optional<Boolean>> others) {
+        this.self = self;
+        this.managers = managers;
+        this.others = others;
+    }
+
+    /** Returns a warning for the operator; empty if connectivity works or cannot be checked now. */
+    public Optional<String> warning() throws InterruptedException {
+        long end = System.nanoTime() + MemberLimits.FIRST_PACKETS.toNanos();
+        long known = System.nanoTime() + MemberLimits.FIRST_STATE_WAIT.toNanos();
+        var warning = Optional.<String>empty();
+        while (System.nanoTime() - end < 0) {
+            var there = others.get();
+            if (there.equals(Optional.of(false)) || (there.isEmpty() && System.nanoTime() - known > 0)) {
+                return Optional.empty();
+            }
+            var found = there.isPresent() ? requestProbe() : Optional.<ProbeNodesReply>empty();
+            if (found.isPresent()) {
+                warning = text(found.get());
+                if (warning.isEmpty() && found.get().getPathsCount() > 0) {
+                    return Optional.empty();
+                }
+            }
+            TimeUnit.NANOSECONDS.sleep(MemberLimits.FIRST_PACKETS_PAUSE.toNanos());
+        }
+        return warning;
+    }
+
+    private Optional<ProbeNodesReply> requestProbe() {
+        try {
+            return Optional.of(AgentsGrpc.newBlockingStub(managers.current())
+                    .withDeadlineAfter(MemberLimits.FIRST_PACKETS_CALL.toMillis(), TimeUnit.MILLISECONDS)
+                    .probeOwnWays(ProbeOwnPathsRequest.newBuilder()
+                            .setNodeId(self.value())
+                            .build()));
+        } catch (StatusRuntimeException failure) {
+            // An older manager does not support the probe. Treat that as success.
+            return failure.getStatus().getCode() == Status.Code.UNIMPLEMENTED
+                    ? Optional.of(ProbeNodesReply.newBuilder()
+                            .addPaths(NodePathMessage.getDefaultInstance())
+                            .build())
+                    : Optional.empty();
+        }
+    }
+
+    /** Returns a warning about the network paths that lose container packets. {@code doctor} gives details. */
+    private Optional<String> text(ProbeNodesReply reply) {
+        var lost = new TreeSet<String>();
+        for (var path : reply.getPathsList()) {
+            if (path.getTunnel()
+                    && (!path.getDatagrams()
+                            || path.getPasses() < path.getMtu()
+                            || !path.getStreamProblem().isEmpty())) {
+                lost.add(path.getFrom().equals(self.value()) ? path.getTo() : path.getFrom());
+            }
+        }
+        var names = reply.getNodesList().stream()
+                .filter(node -> lost.contains(node.getNodeId()))
+                .map(ProbedNodeMessage::getHostname)
+                .sorted()
+                .collect(Collectors.joining(", "));
+        return lost.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "overlay network traffic does not pass between this node and " + names
+                                + ". Open UDP port " + reply.getPort()
+                                + " in both directions between all nodes. Behind NAT, forward that port, and set "
+                                + "--advertise-addr to the public address; --data-path-addr selects another interface. For details, run stackctl doctor on a manager");
+    }
+}

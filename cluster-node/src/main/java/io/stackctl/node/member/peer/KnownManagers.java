@@ -1,0 +1,219 @@
+package io.stackctl.node.member.peer;
+
+import io.grpc.Channel;
+import io.grpc.ConnectivityState;
+import io.grpc.ManagedChannel;
+import io.stackctl.node.agent.link.ManagerChannels;
+import io.stackctl.node.probe.ProbeResult;
+import io.stackctl.node.store.DurableFiles;
+import io.stackctl.node.trust.Dialer;
+import io.stackctl.node.trust.PeerAddress;
+import io.stackctl.wire.proto.MembershipUpdate;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Selects the manager for this node's agent: the reported leader, then the local manager, then any other. If the local
+ * manager knows no leader, another manager is tried before the local manager is tried again. The list is saved to disk
+ * so that the node finds the managers after a restart.
+ */
+public final class KnownManagers implements ManagerChannels, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(KnownManagers.class);
+
+    private final Path file;
+    private final Supplier<Optional<Dialer>> dialer;
+    private final Optional<ManagedChannel> home;
+    private final Consumer<MembershipUpdate> onMembership;
+    private List<PeerAddress> addresses;
+    private volatile boolean unsaved;
+    private Optional<PeerAddress> leader = Optional.empty();
+    private Optional<PeerAddress> dialled = Optional.empty();
+    private Optional<ManagedChannel> channel = Optional.empty();
+    /** Connections to managers that were not the leader. They are kept until one is found, to save their TLS handshakes. */
+    private final Map<PeerAddress, ManagedChannel> followers = new HashMap<>();
+    /** Whether the local manager was tried last and knows no leader. */
+    private boolean homeIsLost;
+    /** This node's own address, which is skipped because the local manager is tried directly. */
+    private Optional<PeerAddress> own = Optional.empty();
+
+    /**
+     * @param file where the list is stored
+     * @param dialer empty while the node has no certificate
+     * @param home the channel to the local manager, which this object takes ownership of
+     */
+    public KnownManagers(
+            Path file,
+            Supplier<Optional<Dialer>> dialer,
+            Optional<ManagedChannel> home,
+            Consumer<MembershipUpdate> onMembership)
+            throws IOException {
+        this.file = file;
+        this.dialer = dialer;
+        this.home = home;
+        this.onMembership = onMembership;
+        this.addresses = Files.exists(file) ? parsed(Files.readAllLines(file)) : List.of();
+    }
+
+    /** Saves the list for a node that has just joined. */
+    public static void write(Path file, List<PeerAddress> addresses) throws IOException {
+        Files.createDirectories(file.toAbsolutePath().resolveSibling("."));
+        // A full disk must not empty the list: after a restart, a worker could never find its cluster again.
+        var lines = addresses.stream().map(address -> address + "\n").collect(Collectors.joining());
+        DurableFiles.replace(file, lines.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Returns the last known manager addresses, as HOST:PORT. */
+    public synchronized List<String> known() {
+        return addresses.stream().map(PeerAddress::toString).toList();
+    }
+
+    @Override
+    public synchronized Channel current() {
+        if (channel.isEmpty()) {
+            closeDisconnectedFollowers();
+            dialled = target();
+            channel = dialled.flatMap(address -> Optional.ofNullable(followers.remove(address))
+                    .or(() -> dialer.get().map(by -> by.dial(address))));
+        }
+        return channel.or(() -> home)
+                .orElseThrow(() -> new IllegalStateException("a worker must know at least one manager"));
+    }
+
+    /**
+     * Returns the channel to the remote manager that the node has its session with; empty for no session or a local
+     * session.
+     */
+    synchronized Optional<Channel> elsewhere() {
+        return channel.map(Channel.class::cast);
+    }
+
+    /** Returns empty for the local manager. */
+    private Optional<PeerAddress> target() {
+        if (leader.isPresent() || (home.isPresent() && !homeIsLost)) {
+            return leader;
+        }
+        var others = new ArrayList<>(addresses);
+        own.ifPresent(others::remove);
+        if (others.size() > 1) {
+            var there = reachable(others);
+            if (!there.isEmpty()) {
+                others.retainAll(there);
+            }
+        }
+        if (others.size() > 1) {
+            dialled.ifPresent(others::remove);
+        }
+        return others.isEmpty()
+                ? Optional.empty()
+                : Optional.of(others.get(ThreadLocalRandom.current().nextInt(others.size())));
+    }
+
+    /** Probes only the managers that have not just responded. */
+    private List<PeerAddress> reachable(List<PeerAddress> candidates) {
+        var opened = ProbeResult.openedBy(candidates.stream()
+                .filter(address -> !followers.containsKey(address))
+                .toList());
+        return candidates.stream()
+                .filter(address -> followers.containsKey(address) || opened.contains(address))
+                .toList();
+    }
+
+    @Override
+    public synchronized void failed(Optional<String> named) {
+        channel.ifPresent(ManagedChannel::shutdownNow);
+        moveOn(named);
+    }
+
+    @Override
+    public synchronized void declined(Optional<String> named) {
+        channel.ifPresent(open -> followers.put(dialled.orElseThrow(), open));
+        moveOn(named);
+    }
+
+    private void moveOn(Optional<String> named) {
+        homeIsLost = channel.isEmpty() && named.isEmpty();
+        channel = Optional.empty();
+        leader = named.flatMap(PeerAddress::parse);
+    }
+
+    private void closeDisconnectedFollowers() {
+        for (var kept = followers.values().iterator(); kept.hasNext(); ) {
+            var open = kept.next();
+            if (open.getState(false) != ConnectivityState.READY) {
+                open.shutdownNow();
+                kept.remove();
+            }
+        }
+    }
+
+    private void closeFollowers() {
+        followers.values().forEach(ManagedChannel::shutdownNow);
+        followers.clear();
+    }
+
+    @Override
+    public void membershipReceived(MembershipUpdate membership) {
+        take(parsed(membership.getManagersList()), PeerAddress.parse(membership.getAddress()));
+        onMembership.accept(membership);
+    }
+
+    private synchronized void take(List<PeerAddress> newest, Optional<PeerAddress> self) {
+        own = self;
+        closeFollowers();
+        if (channel.isEmpty()) {
+            // The message came from the local manager, so other calls can go there too.
+            homeIsLost = false;
+        }
+        if (newest.isEmpty() || newest.equals(addresses)) {
+            return;
+        }
+        addresses = newest;
+        unsaved = true;
+        save().ifPresent(failure -> LOG.warn("cannot save the list of managers: {}; retrying", failure.toString()));
+    }
+
+    /** Repeats a write of the list that has failed. Otherwise it does not wait for the lock, which a probe can hold. */
+    public void retrySave() {
+        if (unsaved) {
+            var _ = save();
+        }
+    }
+
+    private synchronized Optional<IOException> save() {
+        try {
+            write(file, addresses);
+            unsaved = false;
+            return Optional.empty();
+        } catch (IOException failure) {
+            return Optional.of(failure);
+        }
+    }
+
+    private static List<PeerAddress> parsed(List<String> lines) {
+        return lines.stream()
+                .map(PeerAddress::parse)
+                .flatMap(Optional::stream)
+                .filter(address -> !address.host().isEmpty())
+                .toList();
+    }
+
+    @Override
+    public synchronized void close() {
+        closeFollowers();
+        channel.ifPresent(ManagedChannel::shutdownNow);
+        home.ifPresent(ManagedChannel::shutdownNow);
+    }
+}

@@ -1,0 +1,207 @@
+package io.stackctl.node.member.peer;
+
+import io.grpc.ConnectivityState;
+import io.grpc.ManagedChannel;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.node.io.EventLoops;
+import io.stackctl.node.member.identity.NodeIdentity;
+import io.stackctl.node.store.transport.PeerChannels;
+import io.stackctl.node.trust.Caller;
+import io.stackctl.node.trust.Dialer;
+import io.stackctl.node.trust.PeerAddress;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Maintains two channels from this manager to each other manager, and redials when an address changes.
+ *
+ * <p>The preferred address is the one that the peer announced when it called, unless the state has changed it since.
+ * Next comes the address in the state, and last the address saved by the previous run of the daemon. The saved address
+ * is needed when all managers start at once, because they have no state until they reach each other.
+ */
+public final class NodeChannels implements PeerChannels, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeChannels.class);
+
+    /** A failed channel is retried on the next call, but at most once per this interval. */
+    private static final Duration DIAL_AGAIN = Duration.ofMillis(500);
+
+    private final NodeIdentity identity;
+    private final Supplier<Optional<Dialer>> dialer;
+    private final Function<NodeId, Optional<String>> addresses;
+    private final Path file;
+    private final Map<NodeId, AnnouncedAddress> announced = new HashMap<>();
+    private final Map<NodeId, PeerAddress> kept = new TreeMap<>();
+    private final Map<NodeId, ChannelPair> channels = new HashMap<>();
+
+    /** On the daemon's event loops, Raft's heartbeats would wait behind the updates to every node. */
+    private Optional<EventLoops> loop = Optional.empty();
+
+    private boolean closed;
+
+    /** {@code stated} is the address that the state had when the node announced its own. */
+    private record AnnouncedAddress(PeerAddress address, Optional<PeerAddress> stated) {}
+
+    /** {@code triedAt} is when a failed channel was last told to reconnect. */
+    private record ChannelPair(PeerAddress address, ManagedChannel bulk, ManagedChannel urgent, AtomicLong triedAt) {
+        /** Resets gRPC's backoff, which grows to two minutes, so that a returning manager is reached immediately. */
+        void resetBackoff() {
+            long now = System.nanoTime();
+            if ((failed(bulk) || failed(urgent)) && now - triedAt.get() > DIAL_AGAIN.toNanos()) {
+                triedAt.set(now);
+                bulk.resetConnectBackoff();
+                urgent.resetConnectBackoff();
+            }
+        }
+
+        private static boolean failed(ManagedChannel channel) {
+            return channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE;
+        }
+
+        void close() {
+            bulk.shutdownNow();
+            urgent.shutdownNow();
+        }
+    }
+
+    /**
+     * @param dialer empty while this node has no certificate
+     * @param addresses looks up a node's HOST:PORT in the state
+     * @param file stores the addresses across daemon restarts, one node ID and address per line
+     */
+    public NodeChannels(
+            NodeIdentity identity,
+            Supplier<Optional<Dialer>> dialer,
+            Function<NodeId, Optional<String>> addresses,
+            Path file)
+            throws IOException {
+        this.file = file;
+        if (Files.exists(file)) {
+            for (var line : Files.readAllLines(file)) {
+                int space = line.indexOf(' ');
+                if (space > 0) {
+                    PeerAddress.parse(line.substring(space + 1))
+                            .ifPresent(address -> kept.put(new NodeId(line.substring(0, space)), address));
+                }
+            }
+        }
+        this.identity = identity;
+        this.dialer = dialer;
+        this.addresses = addresses;
+    }
+
+    /**
+     * Never uses the address in the state, which may predate a move. If the host is empty, peers use the source
+     * address.
+     */
+    @Override
+    public String ownAddress() {
+        return identity.address().toString();
+    }
+
+    @Override
+    public synchronized void recordAddress(NodeId node, String address) {
+        PeerAddress.parse(address)
+                .map(advertised ->
+                        advertised.host().isEmpty() ? advertised.withHost(Caller.host(Caller.current())) : advertised)
+                .filter(advertised -> !advertised.host().isEmpty())
+                .ifPresent(advertised -> announced.put(node, new AnnouncedAddress(advertised, stated(node))));
+    }
+
+    private Optional<PeerAddress> stated(NodeId node) {
+        return addresses
+                .apply(node)
+                .flatMap(PeerAddress::parse)
+                .filter(parsed -> !parsed.host().isEmpty());
+    }
+
+    @Override
+    public synchronized Optional<String> address(NodeId node) {
+        return known(node).map(PeerAddress::toString);
+    }
+
+    private Optional<PeerAddress> known(NodeId node) {
+        var stated = stated(node);
+        return Optional.ofNullable(announced.get(node))
+                .filter(last -> last.stated.equals(stated))
+                .map(AnnouncedAddress::address)
+                .or(() -> stated)
+                .or(() -> Optional.ofNullable(kept.get(node)));
+    }
+
+    @Override
+    public Optional<ManagedChannel> to(NodeId node) {
+        return channelsTo(node).map(ChannelPair::bulk);
+    }
+
+    @Override
+    public Optional<ManagedChannel> urgentlyTo(NodeId node) {
+        return channelsTo(node).map(ChannelPair::urgent);
+    }
+
+    private synchronized Optional<ChannelPair> channelsTo(NodeId node) {
+        var address = known(node);
+        address.ifPresent(known -> keep(node, known));
+        var by = dialer.get();
+        if (closed || address.isEmpty() || by.isEmpty()) {
+            return Optional.empty();
+        }
+        var channel = channels.get(node);
+        if (channel == null || !channel.address.equals(address.get())) {
+            if (channel != null) {
+                channel.close();
+            }
+            loop = loop.or(() -> Optional.of(EventLoops.start(1)));
+            var own = by.get().on(loop.orElseThrow());
+            var bulk = own.dial(address.get(), node);
+            var urgent = own.dial(address.get(), node);
+            channel = new ChannelPair(address.get(), bulk, urgent, new AtomicLong(System.nanoTime()));
+            channels.put(node, channel);
+        }
+        channel.resetBackoff();
+        return Optional.of(channel);
+    }
+
+    private void keep(NodeId node, PeerAddress address) {
+        if (address.equals(kept.get(node))) {
+            return;
+        }
+        kept.put(node, address);
+        try {
+            Files.createDirectories(file.toAbsolutePath().resolveSibling("."));
+            var fresh = file.resolveSibling(file.getFileName() + ".new");
+            Files.write(
+                    fresh,
+                    kept.entrySet().stream()
+                            .map(entry -> entry.getKey() + " " + entry.getValue())
+                            .toList());
+            Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException failure) {
+            LOG.warn("cannot save the address of manager {}: {}", node, failure.toString());
+        }
+    }
+
+    @Override
+    public void close() {
+        Optional<EventLoops> started;
+        synchronized (this) {
+            started = loop;
+            closed = true;
+            channels.values().forEach(ChannelPair::close);
+            channels.clear();
+        }
+        // Outside the lock, because callbacks on the loop may need it.
+        started.ifPresent(EventLoops::close);
+    }
+}

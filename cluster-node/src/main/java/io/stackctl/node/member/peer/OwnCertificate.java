@@ -1,0 +1,113 @@
+package io.stackctl.node.member.peer;
+
+import io.stackctl.node.io.EventLoops;
+import io.stackctl.node.trust.CertificateKeeper;
+import io.stackctl.node.trust.Dialer;
+import io.stackctl.node.trust.NodeCertificate;
+import io.stackctl.node.trust.NodeCredentials;
+import io.stackctl.wire.DecodeException;
+import io.stackctl.wire.NodeCodec;
+import io.stackctl.wire.proto.MembershipUpdate;
+import java.time.InstantSource;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/*
+ * The lock guards messages for the certificate keeper. A session may start before the keeper exists, and the manager
+ * sends each message only once. The latest message is therefore kept and delivered once the keeper exists, one message
+ * at a time.
+ */
+/** Holds this node's credentials, if it has any yet, and the role that the managers want it to have. */
+public final class OwnCertificate implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(OwnCertificate.class);
+
+    private final EventLoops loops;
+    private volatile Optional<NodeCredentials> credentials;
+    private Optional<CertificateKeeper> keeper = Optional.empty();
+    private volatile Optional<MembershipUpdate> membership = Optional.empty();
+    private boolean renewAtOnce;
+
+    /** {@code found} holds the credentials on disk; empty only for a manager. */
+    public OwnCertificate(EventLoops loops, Optional<NodeCredentials> found) {
+        this.loops = loops;
+        this.credentials = found;
+    }
+
+    /** Returns the dialer for channels to managers; empty until the node has a certificate. */
+    public Optional<Dialer> dialer() {
+        return credentials.map(own -> new Dialer(loops, own));
+    }
+
+    /** Empty until the node has a certificate. */
+    public Optional<NodeCredentials> credentials() {
+        return credentials;
+    }
+
+    /** Describes any problem with the certificate, and the remedy. */
+    public Optional<String> problem() {
+        return ended().map(own -> CertificateKeeper.expired(own.role()));
+    }
+
+    /** Returns the certificate if it is no longer valid. */
+    public Optional<NodeCertificate> ended() {
+        return credentials
+                .map(NodeCredentials::certificate)
+                .filter(own -> !own.holdsAt(InstantSource.system().instant()));
+    }
+
+    /**
+     * Returns this node's HOST:PORT as the managers see it, which a node without an advertise host cannot know itself.
+     * Empty until they report it.
+     */
+    public Optional<String> reachedAt() {
+        return membership.map(MembershipUpdate::getAddress).filter(address -> !address.isEmpty());
+    }
+
+    /** Renews the certificate with a new key, because the current key was stored unencrypted. */
+    public synchronized void renewNow() {
+        renewAtOnce = keeper.isEmpty();
+        keeper.ifPresent(CertificateKeeper::renewNow);
+    }
+
+    /** Records the role and trust settings that the managers sent. */
+    public synchronized void membershipReceived(MembershipUpdate next) {
+        membership = Optional.of(next);
+        keeper.ifPresent(kept -> update(kept, next));
+    }
+
+    /** Adopts these credentials and starts renewing them. */
+    synchronized void keep(NodeCredentials own, CertificateKeeper kept) {
+        credentials = Optional.of(own);
+        kept.start();
+        keeper = Optional.of(kept);
+        membership.ifPresent(last -> update(kept, last));
+        if (renewAtOnce) {
+            kept.renewNow();
+        }
+    }
+
+    private synchronized Optional<CertificateKeeper> keeper() {
+        return keeper;
+    }
+
+    private static void update(CertificateKeeper kept, MembershipUpdate membership) {
+        if (!membership.getRoot().isEmpty()) {
+            kept.trust(membership.getRoot());
+        }
+        try {
+            kept.wanted(new CertificateKeeper.Wanted(
+                    NodeCodec.fromMessage(membership.getRole()), membership.getIncarnation()));
+        } catch (DecodeException newer) {
+            LOG.warn("the managers assigned this node a role that this version does not know: {}", newer.getMessage());
+        }
+        if (!membership.getIssuer().isEmpty()) {
+            kept.issuedBy(membership.getIssuer());
+        }
+    }
+
+    @Override
+    public void close() {
+        keeper().ifPresent(CertificateKeeper::close);
+    }
+}

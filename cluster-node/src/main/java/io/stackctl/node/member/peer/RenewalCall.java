@@ -1,0 +1,40 @@
+package io.stackctl.node.member.peer;
+
+import com.google.protobuf.ByteString;
+import io.grpc.StatusRuntimeException;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.node.control.ControlPlane;
+import io.stackctl.node.trust.CertificateKeeper;
+import io.stackctl.node.trust.TrustException;
+import io.stackctl.node.trust.TrustLimits;
+import io.stackctl.wire.proto.RenewCertificateRequest;
+import io.stackctl.wire.proto.RenewalsGrpc;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Sends a signing request to the manager that the node has its session with. A manager signs its own request if its
+ * session is local or it has none. It prefers the remote manager, because after an outage its own state may be outdated
+ * and might never catch up.
+ */
+public record RenewalCall(NodeId self, Optional<ControlPlane> control, KnownManagers managers)
+        implements CertificateKeeper.Renewal {
+    @Override
+    public String renew(byte[] signingRequest) throws TrustException {
+        var other = managers.elsewhere();
+        if (control.isPresent() && other.isEmpty()) {
+            return control.get().certify(self, signingRequest);
+        }
+        try {
+            return RenewalsGrpc.newBlockingStub(other.orElseGet(managers::current))
+                    .withDeadlineAfter(TrustLimits.TRUST_CALL.toMillis(), TimeUnit.MILLISECONDS)
+                    .renewCertificate(RenewCertificateRequest.newBuilder()
+                            .setSigningRequest(ByteString.copyFrom(signingRequest))
+                            .build())
+                    .getCertificates();
+        } catch (StatusRuntimeException failure) {
+            var status = failure.getStatus();
+            throw new TrustException(status.getCode() + ": " + status.getDescription(), failure);
+        }
+    }
+}

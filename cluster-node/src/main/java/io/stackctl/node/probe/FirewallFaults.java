@@ -1,0 +1,25 @@
+package io.stackctl.node.probe;
+
+import io.stackctl.node.dataplane.tunnel.ConnectionMark;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Firewall problems that only the host's operator can fix.
+ *
+ * @param dropping third-party chains that may drop DNS or tunnel traffic, one user-facing line each
+ * @param closeWait the kernel's timeout for half-closed connections; empty if our own rules set the timeout
+ * @param connectionsRefused why the kernel denies the daemon access to the connection tracking table
+ */
+public record FirewallFaults(List<String> dropping, Optional<Duration> closeWait, Optional<String> connectionsRefused) {
+    public static final FirewallFaults NONE = new FirewallFaults(List.of(), Optional.empty(), Optional.empty());
+
+    /** The rule that lets all our traffic through such a chain. */
+    public static final String ACCEPT_RULE = "ct mark and %s == %s accept"
+            .formatted(ConnectionMark.text(ConnectionMark.MASK), ConnectionMark.text(ConnectionMark.OURS));
+
+    public FirewallFaults {
+        dropping = List.copyOf(dropping);
+    }
+}

@@ -1,0 +1,199 @@
+package io.stackctl.node.volume.agent;
+
+import io.stackctl.node.agent.link.ManagerLink.CommandStream;
+import io.stackctl.node.agent.link.ManagerLink.LinkBroken;
+import io.stackctl.node.docker.EngineVolumes;
+import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.node.volume.files.ArchiveReader;
+import io.stackctl.node.volume.files.StagedCopy;
+import io.stackctl.node.volume.files.TreeDigest;
+import io.stackctl.node.volume.files.UsedVolumes;
+import io.stackctl.node.volume.files.VolumeDirectory;
+import io.stackctl.spec.AnonymousVolumes;
+import io.stackctl.wire.ArchiveChecksum;
+import io.stackctl.wire.Pairs;
+import io.stackctl.wire.proto.EngineVolumeMessage;
+import io.stackctl.wire.proto.ExecInput;
+import io.stackctl.wire.proto.ExecOutput;
+import io.stackctl.wire.proto.VolumeQuery;
+import io.stackctl.wire.proto.VolumeRead;
+import io.stackctl.wire.proto.VolumeWrite;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** Carries out one volume command on a command stream. */
+record VolumeAccess(EngineVolumes engine, UsedVolumes used, DirectTransfers direct, CommandStream stream) {
+    /** How many chunks are sent directly between two progress reports. */
+    private static final int CHUNKS_PER_REPORT = 8;
+
+    /** The time for measuring all volumes of a listing. Those that are not reached have no size. */
+    private static final Duration MEASURING = Duration.ofSeconds(8);
+
+    void list(VolumeQuery query) throws RuntimeFailure, IOException, LinkBroken, InterruptedException {
+        long end = System.nanoTime() + MEASURING.toNanos();
+        var volumes = new ArrayList<>(engine.list());
+        for (var name : query.getNamesList()) {
+            if (query.getDiscover() && AnonymousVolumes.isEngineName(name)) {
+                engine.find(name).ifPresent(volumes::add);
+            }
+        }
+        for (var volume : volumes) {
+            if (query.getNamesCount() > 0 && !query.getNamesList().contains(volume.name())) {
+                continue;
+            }
+            var message = EngineVolumeMessage.newBuilder()
+                    .setName(volume.name())
+                    .setDriver(volume.driver())
+                    .setMountpoint(volume.mountpoint())
+                    .setCreatedAt(volume.createdAt())
+                    .addAllLabels(Pairs.toMessages(volume.labels()));
+            // The options of network storage can contain passwords.
+            if (volume.onNodeDisk()) {
+                message.addAllOptions(Pairs.toMessages(volume.options()));
+            }
+            if (query.getContents()) {
+                message.setEmpty(VolumeDirectory.of(volume).isEmpty());
+                engine.users(volume.name()).stream()
+                        .filter(user -> user.running() && !user.task())
+                        .forEach(user -> message.addContainers(user.name()));
+            }
+            if (query.getDiscover()) {
+                message.setShared(!volume.onNodeDisk()).setEmpty(isKnownEmpty(volume));
+            }
+            if (query.getSizes()) {
+                try {
+                    VolumeDirectory.of(volume)
+                            .size(Duration.ofNanos(end - System.nanoTime()))
+                            .ifPresent(message::setSize);
+                } catch (IOException _) {
+                    // The volume is listed without a size.
+                }
+            }
+            send(ExecOutput.newBuilder().setVolume(message));
+        }
+    }
+
+    private static boolean isKnownEmpty(EngineVolumes.Volume volume) {
+        try {
+            return VolumeDirectory.of(volume).isEmpty();
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
+    void read(VolumeRead command) throws RuntimeFailure, IOException, LinkBroken, InterruptedException {
+        var name = command.getName();
+        var directory =
+                VolumeDirectory.of(engine.find(name).orElseThrow(() -> new IOException("no such volume: " + name)));
+        Predicate<EngineVolumes.User> writers = user -> user.writes() && !command.getLive();
+        var remedy = command.getTree()
+                ? "stop it first"
+                : "stop it first, or use --live to accept an archive that may be inconsistent";
+        requireNone(name, writers, remedy);
+        var checksum = new ArchiveChecksum();
+        var sender = command.hasReceiver() ? direct.connect(command.getReceiver()) : Optional.<VolumeSender>empty();
+        try (var archive = new ArchiveReader(directory)) {
+            var buffer = new byte[ArchiveChecksum.PART_BYTES];
+            long chunks = 0;
+            for (int length = archive.read(buffer); length > 0; length = archive.read(buffer)) {
+                var data = checksum.add(buffer, length);
+                if (sender.isEmpty()) {
+                    send(ExecOutput.newBuilder().setOutput(data));
+                    continue;
+                }
+                sender.get().send(data);
+                if (chunks++ % CHUNKS_PER_REPORT == 0) {
+                    send(ExecOutput.newBuilder().setCopied(checksum.bytes()));
+                }
+            }
+            archive.finish(command.getLive());
+            if (sender.isPresent()) {
+                sender.get().finish();
+            }
+        } finally {
+            sender.ifPresent(VolumeSender::close);
+        }
+        var tree = command.getTree() ? TreeDigest.of(directory.path()) : "";
+        requireNone(name, writers, remedy);
+        send(ExecOutput.newBuilder().setDigest(checksum.digest(tree)));
+    }
+
+    void write(VolumeWrite command) throws RuntimeFailure, IOException, LinkBroken, InterruptedException {
+        var directory = VolumeDirectory.of(engine.ensure(
+                command.getName(),
+                Pairs.fromMessages(command.getLabelsList()),
+                Pairs.fromMessages(command.getOptionsList())));
+        requireWritable(command, directory);
+        try (var staged = new StagedCopy(directory)) {
+            var checksum = new ArchiveChecksum();
+            receiveArchive(command, data -> staged.write(checksum.add(data)));
+            var data = staged.finish();
+            send(ExecOutput.newBuilder().setDigest(checksum.digest(command.getTree() ? TreeDigest.of(data) : "")));
+            if (!receive().getActivate()) {
+                throw new LinkBroken("the manager did not confirm the copy");
+            }
+            requireWritable(command, directory);
+            staged.activate();
+        }
+        used.accept(command.getName());
+    }
+
+    /** The data comes from the source node or from the leader. In both cases, the leader signals its end. */
+    private void receiveArchive(VolumeWrite command, VolumeReceiver.Sink sink)
+            throws IOException, LinkBroken, InterruptedException {
+        var transfer = Optional.of(command)
+                .filter(VolumeWrite::hasSender)
+                .map(_ -> direct.receiver().expect(command.getSender(), sink));
+        try {
+            if (transfer.isPresent()) {
+                send(ExecOutput.newBuilder().setCopied(0));
+            }
+            for (var input = receive(); !input.hasEnd(); input = receive()) {
+                sink.write(input.getInput());
+            }
+        } finally {
+            transfer.ifPresent(VolumeReceiver.Transfer::close);
+        }
+    }
+
+    void remove(String name) throws RuntimeFailure, IOException {
+        var volume = engine.find(name);
+        // Containers on other nodes may be using the same data, which no check here would notice.
+        if (volume.isPresent() && !volume.get().local()) {
+            throw new IOException("volume " + name + " belongs to driver "
+                    + volume.get().driver() + "; remove it with `docker volume rm`");
+        }
+        engine.remove(name);
+        used.forget(name);
+    }
+
+    private void requireWritable(VolumeWrite command, VolumeDirectory directory) throws RuntimeFailure, IOException {
+        requireNone(command.getName(), _ -> true, "stop it first");
+        if (!command.getReplace() && !directory.isEmpty()) {
+            throw new IOException("volume " + command.getName() + " is not empty; use --replace to overwrite its data");
+        }
+    }
+
+    private void requireNone(String volume, Predicate<EngineVolumes.User> disturbs, String remedy)
+            throws RuntimeFailure, IOException {
+        for (var user : engine.users(volume)) {
+            if (user.running() && disturbs.test(user)) {
+                throw new IOException("volume " + volume + " is in use by " + (user.task() ? "task " : "container ")
+                        + user.name() + "; " + remedy);
+            }
+        }
+    }
+
+    private ExecInput receive() throws LinkBroken, InterruptedException {
+        return stream.receive().orElseThrow(() -> new LinkBroken("the manager closed the stream"));
+    }
+
+    private void send(ExecOutput.Builder output) throws LinkBroken, InterruptedException {
+        if (!stream.send(output.build())) {
+            throw new LinkBroken("the manager closed the stream");
+        }
+    }
+}

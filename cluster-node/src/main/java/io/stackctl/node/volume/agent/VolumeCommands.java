@@ -1,0 +1,144 @@
+package io.stackctl.node.volume.agent;
+
+import io.stackctl.node.agent.link.ManagerLink;
+import io.stackctl.node.agent.link.ManagerLink.LinkBroken;
+import io.stackctl.node.docker.ContainerRuntime;
+import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.node.limits.AgentLimits;
+import io.stackctl.node.volume.files.UsedVolumes;
+import io.stackctl.wire.proto.ExecOutput;
+import io.stackctl.wire.proto.ExecRequest;
+import io.stackctl.wire.proto.VolumeCommand;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs the volume commands of a manager, each on its own stream and thread. */
+public final class VolumeCommands {
+    private static final Logger LOG = LoggerFactory.getLogger(VolumeCommands.class);
+
+    private static final Duration CLEANUP_WAIT = Duration.ofMinutes(1);
+
+    private final ManagerLink link;
+    private final ContainerRuntime runtime;
+    private final UsedVolumes used;
+    private volatile DirectTransfers direct = DirectTransfers.none();
+    private final Map<String, Thread> running = new ConcurrentHashMap<>();
+    private final Set<String> writing = new HashSet<>();
+
+    public VolumeCommands(ManagerLink link, ContainerRuntime runtime, UsedVolumes used) {
+        this.link = link;
+        this.runtime = runtime;
+        this.used = used;
+    }
+
+    public void transferWith(DirectTransfers transfers) {
+        direct = transfers;
+    }
+
+    /** Starts the command without blocking. A virtual thread would occupy its carrier while it waits for a pipe. */
+    public void start(ExecRequest request) {
+        var thread =
+                Thread.ofPlatform().daemon().name("volume-" + request.getId()).unstarted(() -> run(request));
+        running.put(request.getId(), thread);
+        thread.start();
+    }
+
+    public void cancelAll() {
+        running.values().forEach(Thread::interrupt);
+    }
+
+    private void run(ExecRequest request) {
+        try (var stream = link.openCommand()) {
+            if (stream.send(ExecOutput.newBuilder()
+                            .setRequestId(request.getId())
+                            .build())
+                    && stream.send(outcome(request.getStart().getVolume(), stream))) {
+                stream.finish();
+                while (stream.receive().isPresent()) {
+                    // The manager closes the stream after it has received everything.
+                }
+            }
+        } catch (LinkBroken broken) {
+            LOG.debug("the stream of a volume operation has ended: {}", broken.getMessage());
+        } catch (InterruptedException _) {
+            // The session has ended, and with it the manager's side of the operation.
+        } finally {
+            running.remove(request.getId());
+        }
+    }
+
+    private ExecOutput outcome(VolumeCommand command, ManagerLink.CommandStream stream)
+            throws LinkBroken, InterruptedException {
+        try {
+            if (running.size() > AgentLimits.COMMANDS) {
+                throw new IOException("the node is already running " + AgentLimits.COMMANDS + " volume operations");
+            }
+            var engine = runtime.volumes().orElseThrow(() -> new IOException("the node's runtime has no volumes"));
+            var access = new VolumeAccess(engine, used, direct, stream);
+            switch (command.getKindCase()) {
+                case LIST -> {
+                    if (command.getList().getIntact()) {
+                        requireIntact(command.getList().getNamesList());
+                    }
+                    access.list(command.getList());
+                }
+                case READ -> access.read(command.getRead());
+                case WRITE -> exclusively(command.getWrite().getName(), () -> access.write(command.getWrite()));
+                case REMOVE -> exclusively(command.getRemove(), () -> access.remove(command.getRemove()));
+                case ACCEPT -> exclusively(command.getAccept(), () -> used.accept(command.getAccept()));
+                case KIND_NOT_SET -> throw new IOException("the daemon is too old for this operation; upgrade it");
+            }
+            return ExecOutput.newBuilder().setExitCode(0).build();
+        } catch (RuntimeFailure | IOException failure) {
+            return ExecOutput.newBuilder()
+                    .setRefused(String.valueOf(failure.getMessage()))
+                    .build();
+        }
+    }
+
+    /** Keeps an empty replacement from being moved or backed up as if it were the data. */
+    private void requireIntact(List<String> names) throws RuntimeFailure, IOException {
+        for (var name : names) {
+            var obstacle =
+                    used.condition(name).obstacle(name, runtime.describe().hostname());
+            if (obstacle.isPresent()) {
+                throw new IOException(obstacle.get());
+            }
+        }
+    }
+
+    private interface Change {
+        void run() throws RuntimeFailure, IOException, LinkBroken, InterruptedException;
+    }
+
+    /** Waits for an abandoned transfer of the volume to delete its staging directory. */
+    private void exclusively(String volume, Change change)
+            throws RuntimeFailure, IOException, LinkBroken, InterruptedException {
+        synchronized (writing) {
+            long end = System.nanoTime() + CLEANUP_WAIT.toNanos();
+            while (!writing.add(volume)) {
+                long left = end - System.nanoTime();
+                if (left <= 0) {
+                    throw new IOException("an earlier operation on volume " + volume + " is still running; try again");
+                }
+                TimeUnit.NANOSECONDS.timedWait(writing, left);
+            }
+        }
+        try {
+            change.run();
+        } finally {
+            synchronized (writing) {
+                writing.remove(volume);
+                writing.notifyAll();
+            }
+        }
+    }
+}

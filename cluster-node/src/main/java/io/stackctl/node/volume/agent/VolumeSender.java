@@ -1,0 +1,91 @@
+package io.stackctl.node.volume.agent;
+
+import com.google.protobuf.ByteString;
+import io.grpc.ManagedChannel;
+import io.grpc.Status;
+import io.grpc.StatusException;
+import io.grpc.stub.BlockingClientCall;
+import io.stackctl.wire.proto.VolumeChunk;
+import io.stackctl.wire.proto.VolumeDataAccepted;
+import io.stackctl.wire.proto.VolumeDataGrpc;
+import io.stackctl.wire.proto.VolumePeer;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Sends a volume's data directly to another node's {@link VolumeReceiver}. */
+final class VolumeSender implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(VolumeSender.class);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
+    /** A lost host is noticed much sooner, by keepalive pings. */
+    private static final Duration STALL_TIMEOUT = Duration.ofMinutes(30);
+
+    private final String hostname;
+    private final ManagedChannel channel;
+    private final BlockingClientCall<VolumeChunk, VolumeDataAccepted> call;
+
+    private VolumeSender(String hostname, ManagedChannel channel) {
+        this.hostname = hostname;
+        this.channel = channel;
+        this.call = VolumeDataGrpc.newBlockingV2Stub(channel).write();
+    }
+
+    /** Takes over the channel. Returns empty if the receiver does not accept the stream, in which case nothing was sent. */
+    static Optional<VolumeSender> open(VolumePeer receiver, ManagedChannel channel) throws InterruptedException {
+        var sender = new VolumeSender(receiver.getHostname(), channel);
+        boolean accepted = false;
+        try {
+            var first = VolumeChunk.newBuilder().setToken(receiver.getToken()).build();
+            accepted = sender.call.write(first, CONNECT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                    && sender.call.read(CONNECT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS) != null;
+        } catch (StatusException | TimeoutException failure) {
+            LOG.info("cannot send volume data directly to node {}: {}", receiver.getHostname(), failure.toString());
+        } finally {
+            if (!accepted) {
+                sender.close();
+            }
+        }
+        return accepted ? Optional.of(sender) : Optional.empty();
+    }
+
+    void send(ByteString data) throws IOException, InterruptedException {
+        try {
+            var chunk = VolumeChunk.newBuilder().setData(data).build();
+            if (!call.write(chunk, STALL_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+                throw failure(Status.CANCELLED);
+            }
+        } catch (StatusException failure) {
+            throw failure(failure.getStatus());
+        } catch (TimeoutException _) {
+            throw failure(Status.DEADLINE_EXCEEDED);
+        }
+    }
+
+    /** Waits until the receiver has written everything. */
+    void finish() throws IOException, InterruptedException {
+        try {
+            call.halfClose();
+            var _ = Optional.ofNullable(call.read(STALL_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS));
+        } catch (StatusException failure) {
+            throw failure(failure.getStatus());
+        } catch (TimeoutException _) {
+            throw failure(Status.DEADLINE_EXCEEDED);
+        }
+    }
+
+    private IOException failure(Status status) {
+        return new IOException(
+                status.getCode() == Status.Code.FAILED_PRECONDITION
+                        ? "cannot write to node " + hostname + ": " + status.getDescription()
+                        : "lost the connection to node " + hostname);
+    }
+
+    @Override
+    public void close() {
+        channel.shutdownNow();
+    }
+}

@@ -1,0 +1,51 @@
+package io.stackctl.node.volume.engine;
+
+import io.stackctl.cluster.Limits;
+import io.stackctl.node.docker.EngineLimits;
+import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.node.docker.http.EngineCall;
+import io.stackctl.node.docker.http.EngineHttp;
+import io.stackctl.spec.MountSpec;
+import java.time.Duration;
+import java.util.List;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Lists the engine's volumes that are not on this node's disk, such as NFS exports. A service that declares one as
+ * external does not say so, and would otherwise be tied to one node.
+ */
+public final class SharedVolumes {
+    /** Listing volumes calls every volume plugin, so it is repeated less often than the rest of the description. */
+    private static final Duration REFRESH = Duration.ofSeconds(20);
+
+    private final EngineHttp http;
+    private volatile List<String> names = List.of();
+    private volatile long dueNanos = System.nanoTime();
+
+    public SharedVolumes(EngineHttp http) {
+        this.http = http;
+    }
+
+    public List<String> names() {
+        if (System.nanoTime() - dueNanos >= 0) {
+            dueNanos = System.nanoTime() + REFRESH.toNanos();
+            try {
+                names = read(http.call(EngineCall.get("volumes").within(EngineLimits.DESCRIBE)));
+            } catch (RuntimeFailure _) {
+                // A plugin that does not respond must not make the node unusable: keep the last result.
+            }
+        }
+        return names;
+    }
+
+    static List<String> read(JsonNode listing) {
+        return listing.path("Volumes")
+                .valueStream()
+                .filter(volume -> !volume.path("Driver").asString("").equals(MountSpec.LOCAL)
+                        || volume.path("Options").has("device"))
+                .map(volume -> volume.path("Name").asString(""))
+                .sorted()
+                .limit(Limits.SHARED_VOLUMES)
+                .toList();
+    }
+}

@@ -1,0 +1,5 @@
+/** The Docker Engine's volumes. */
+@NullMarked
+package io.stackctl.node.volume.engine;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,125 @@
+package io.stackctl.node.volume.files;
+
+import io.stackctl.node.volume.files.SyncJournal.Version;
+import io.stackctl.spec.archive.ArchiveEntry;
+import io.stackctl.spec.archive.ArchiveLimits;
+import io.stackctl.spec.archive.Manifest;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** Carries what a task wrote to its own copy of an upload over to the volume that replaces the copy. */
+public final class CopyImport {
+    private final VolumeWriter volume;
+    private final Version uploaded;
+    private final String destination;
+
+    private CopyImport(VolumeWriter volume, Version uploaded, String destination) {
+        this.volume = volume;
+        this.uploaded = uploaded;
+        this.destination = destination;
+    }
+
+    /**
+     * Where the volume has another version of a file, the task's version is saved next to it.
+     *
+     * @param uploaded what the copy started with; without it, every file counts as written by the task
+     * @param subpath the place of the copy in the volume
+     */
+    public static void apply(VolumeWriter volume, Path copy, Optional<Manifest> uploaded, Optional<String> subpath)
+            throws IOException {
+        var start = uploaded.map(manifest -> Version.of(manifest, Optional.empty()));
+        var merge = new CopyImport(
+                volume,
+                start.orElse(Version.NONE),
+                subpath.map(path -> "./" + path).orElse(ArchiveEntry.ROOT));
+        if (subpath.isPresent() || Files.isDirectory(copy)) {
+            try (var parent = PinnedFile.of(copy.resolve("..").normalize())) {
+                merge.add(parent, String.valueOf(copy.getFileName()), ArchiveEntry.ROOT);
+            }
+            FileSystemCalls.syncFileSystem(volume.root().path());
+        }
+    }
+
+    private void add(PinnedFile parent, String name, String path) throws IOException {
+        if (path.length() > ArchiveLimits.PATH_LENGTH) {
+            throw new IOException("a path is longer than " + ArchiveLimits.PATH_LENGTH + " characters");
+        }
+        var found = parent.child(name);
+        if (found.isEmpty()) {
+            return;
+        }
+        try (var source = found.get()) {
+            var original = uploaded.at(path);
+            boolean written = original.isEmpty() || !parent.holds(name, original.get());
+            if (source.isDirectory()) {
+                addDirectory(source, path, written);
+            } else if (written && source.isRegular()) {
+                var entry =
+                        new ArchiveEntry.Regular(path, 0, Math.toIntExact(Files.size(source.path())), source.digest());
+                put(source, entry, target -> {
+                    try (var in = Files.newInputStream(source.path())) {
+                        Files.copy(in, target);
+                    }
+                });
+            } else if (written && Files.isSymbolicLink(parent.entry(name))) {
+                var target = Files.readSymbolicLink(parent.entry(name));
+                put(
+                        source,
+                        new ArchiveEntry.Link(path, target.toString()),
+                        link -> Files.createSymbolicLink(link, target));
+            }
+        }
+    }
+
+    private void addDirectory(PinnedFile source, String path, boolean written) throws IOException {
+        if (written) {
+            volume.directory(inVolume(path), true).close();
+        }
+        var names = source.list();
+        for (var child : names) {
+            if (!inVolume(path + "/" + child).equals("./" + SyncJournal.NAME)) {
+                add(source, child, path + "/" + child);
+            }
+        }
+        var existing = volume.root().descendant(inVolume(path));
+        if (existing.isEmpty()) {
+            return;
+        }
+        try (var directory = existing.get()) {
+            if (!directory.isDirectory()) {
+                return;
+            }
+            // An entrypoint often hands the directory to the program's user.
+            directory.setOwner(source.owner());
+            directory.setMode(source.mode());
+            for (var child : directory.list()) {
+                var deleted = uploaded.at(path + "/" + child)
+                        .filter(entry -> !(entry instanceof ArchiveEntry.Directory) && !names.contains(child));
+                if (deleted.isPresent() && directory.holds(child, deleted.get())) {
+                    Files.delete(directory.entry(child));
+                }
+            }
+        }
+    }
+
+    private void put(PinnedFile source, ArchiveEntry entry, VolumeWriter.Content content) throws IOException {
+        var path = inVolume(entry.path());
+        var name = VolumeWriter.name(path);
+        try (var directory = volume.directory(VolumeWriter.parent(path), true)) {
+            if (directory.holds(name, entry)) {
+                return;
+            }
+            var original = uploaded.at(entry.path()).filter(old -> !(old instanceof ArchiveEntry.Directory));
+            boolean free = !VolumeWriter.exists(directory, name)
+                    || (original.isPresent() && directory.holds(name, original.get()));
+            VolumeWriter.put(
+                    directory, free ? name : volume.savedName(directory, path), source.owner(), source.mode(), content);
+        }
+    }
+
+    private String inVolume(String path) {
+        return destination + path.substring(ArchiveEntry.ROOT.length());
+    }
+}

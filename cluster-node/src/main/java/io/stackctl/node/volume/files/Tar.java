@@ -1,0 +1,63 @@
+package io.stackctl.node.volume.files;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Runs GNU tar. Java's file API and tar libraries cannot carry holes, device nodes, extended attributes outside the
+ * {@code user} namespace, or names that are not UTF-8.
+ */
+final class Tar {
+    /** ACLs are copied as extended attributes, which keeps their IDs numeric. SELinux labels belong to the host, and
+     * Linux cannot store the attributes that macOS adds. */
+    private static final List<String> COMMON = List.of(
+            "tar",
+            "--file=-",
+            "--blocking-factor=128",
+            "--numeric-owner",
+            "--xattrs",
+            "--xattrs-include=*",
+            "--xattrs-exclude=security.selinux",
+            "--xattrs-exclude=com.apple.*");
+
+    private Tar() {}
+
+    static Program create(Path directory) throws IOException {
+        return Program.producing(
+                command(directory, "--create", "--format=posix", "--sparse", "--warning=no-file-ignored", "."));
+    }
+
+    /**
+     * The directory must be empty, and closed to other users. Then nothing is written outside it: tar strips a leading
+     * slash, rejects names with {@code ..}, and creates symbolic links that lead outside only after all files.
+     */
+    static Program extract(Path directory) throws IOException {
+        return Program.start(command(
+                directory,
+                "--extract",
+                "--same-owner",
+                "--same-permissions",
+                "--read-full-records",
+                "--block-number",
+                "--warning=no-timestamp",
+                "--warning=no-unknown-keyword"));
+    }
+
+    /** Tar exits with 0 if it drops an attribute, and if the archive is cut off between two files. */
+    static void checkExtraction(Program.Result result) throws IOException {
+        if (result.code() != 0 || result.messages().contains(": Cannot ")) {
+            throw new IOException("cannot extract the archive: " + result.summary());
+        }
+        if (result.messages().lines().noneMatch(line -> line.matches("block [0-9]+: \\*\\* Block of NULs \\*\\*"))) {
+            throw new IOException("the archive is empty or truncated: it has no end-of-archive marker");
+        }
+    }
+
+    private static List<String> command(Path directory, String... arguments) {
+        return Stream.of(COMMON, List.of("--directory=" + directory), List.of(arguments))
+                .flatMap(List::stream)
+                .toList();
+    }
+}

@@ -1,0 +1,74 @@
+package io.stackctl.node.volume.files;
+
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+
+/**
+ * A digest of the names, types, modes, owners, sizes and link targets below a directory. The hashes of the entries are
+ * added up, so the order of a directory does not matter and nothing is kept in memory.
+ */
+public final class TreeDigest extends SimpleFileVisitor<Path> {
+    private static final int TYPE = 0xF000;
+    private static final int SOCKET = 0xC000;
+
+    private final MessageDigest hash;
+    private final int prefix;
+    private long entries;
+    private long sum;
+
+    private TreeDigest(Path root) {
+        this.prefix = name(root).length();
+        try {
+            this.hash = MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException required) {
+            throw new IllegalStateException(required);
+        }
+    }
+
+    public static String of(Path directory) throws IOException {
+        // The directory itself may be a symbolic link.
+        var root = directory.resolve(".");
+        var digest = new TreeDigest(root);
+        Files.walkFileTree(root, digest);
+        return digest.entries + " entries, digest " + Long.toHexString(digest.sum);
+    }
+
+    /** A URI keeps the bytes of a name that is not valid in the locale's encoding. */
+    private static String name(Path path) {
+        return path.toUri().getRawPath();
+    }
+
+    @Override
+    public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes basic) throws IOException {
+        return visitFile(directory, basic);
+    }
+
+    @Override
+    public FileVisitResult visitFile(Path file, BasicFileAttributes basic) throws IOException {
+        if (Thread.currentThread().isInterrupted()) {
+            throw new InterruptedIOException("interrupted");
+        }
+        var unix = Files.readAttributes(file, "unix:mode,uid,gid", LinkOption.NOFOLLOW_LINKS);
+        // An archive cannot hold a socket, and one is useless without its process.
+        if (unix.get("mode") instanceof Integer mode && (mode & TYPE) != SOCKET) {
+            // A URI ends with a slash if a link leads to a directory, which can differ between hosts.
+            var entry = name(file).substring(prefix).replaceFirst("/$", "") + " " + mode + " " + unix.get("uid") + " "
+                    + unix.get("gid") + " " + (basic.isRegularFile() ? basic.size() : 0) + " "
+                    + (basic.isSymbolicLink() ? Files.readSymbolicLink(file) : "");
+            sum += ByteBuffer.wrap(hash.digest(entry.getBytes(StandardCharsets.UTF_8)))
+                    .getLong();
+            entries++;
+        }
+        return FileVisitResult.CONTINUE;
+    }
+}

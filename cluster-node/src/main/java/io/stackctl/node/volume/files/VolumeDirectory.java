@@ -1,0 +1,80 @@
+package io.stackctl.node.volume.files;
+
+import io.stackctl.node.docker.EngineVolumes;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+
+/** The directory that holds the data of a volume, as this process reaches it. */
+public record VolumeDirectory(Path path) {
+    /** The host's file system, for a daemon that runs in a container with the host's PID namespace. */
+    private static final String HOST_ROOT = "/proc/1/root";
+
+    public static VolumeDirectory of(EngineVolumes.Volume volume) throws IOException {
+        if (!volume.onNodeDisk()) {
+            throw new IOException("volume " + volume.name() + " is not stored by the engine (it has "
+                    + (volume.local() ? "a device option" : "driver " + volume.driver())
+                    + "); copy its data with the tools of that storage");
+        }
+        if (volume.mountpoint().startsWith("/")) {
+            for (var root : List.of("", HOST_ROOT)) {
+                var path = Path.of(root + volume.mountpoint());
+                if (Files.isDirectory(path)) {
+                    return new VolumeDirectory(path);
+                }
+            }
+        }
+        throw new IOException("the daemon cannot access " + volume.mountpoint()
+                + "; run it as root on the engine's host, or in a container with --privileged --pid host");
+    }
+
+    public boolean isEmpty() throws IOException {
+        try (var entries = Files.list(path)) {
+            return entries.findAny().isEmpty();
+        }
+    }
+
+    /**
+     * Makes this directory that of an empty, unused volume, and leaves an empty one in its place. A running container
+     * keeps writing to the moved directory. Does nothing the second time, which would replace that directory.
+     */
+    public void moveTo(VolumeDirectory target) throws IOException {
+        var marker = path.resolveSibling("stackctl-moved");
+        if (Files.exists(marker)) {
+            return;
+        }
+        Files.move(path, target.path, StandardCopyOption.ATOMIC_MOVE);
+        Files.createFile(marker);
+        Files.createDirectory(path);
+        for (var changed : List.of(target.path, path)) {
+            try (var parent = FileChannel.open(changed.resolveSibling("."))) {
+                parent.force(true);
+            }
+        }
+    }
+
+    /** The bytes on disk; empty if they cannot be counted in time. */
+    public OptionalLong size(Duration limit) throws IOException, InterruptedException {
+        if (!limit.isPositive()) {
+            return OptionalLong.empty();
+        }
+        try (var du = Program.start(List.of("du", "--summarize", "--block-size=1", "--", path + "/"))) {
+            if (!du.process().waitFor(limit.toNanos(), TimeUnit.NANOSECONDS)) {
+                return OptionalLong.empty();
+            }
+            // Files that vanish meanwhile cause messages, but there is still a total.
+            return du.await()
+                    .messages()
+                    .lines()
+                    .filter(line -> line.matches("[0-9]{1,18}\t.*"))
+                    .mapToLong(line -> Long.parseLong(line.substring(0, line.indexOf('\t'))))
+                    .findFirst();
+        }
+    }
+}

@@ -1,0 +1,143 @@
+package io.stackctl.node.volume.files;
+
+import io.stackctl.node.volume.files.PinnedFile.Owner;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Creates entries in a volume that containers may be using. An entry appears only once it has its content, owner and mode. */
+public final class VolumeWriter {
+    private static final String UNFINISHED = ".stackctl-unfinished";
+    private static final int DIRECTORY_MODE = 0755;
+
+    /** Keeps the name of a saved file within 255 bytes. */
+    private static final int SAVED_NAME_CHARACTERS = 56;
+
+    private static final int SAVED_VERSIONS = 1000;
+
+    private final PinnedFile root;
+    private final List<String> saved = new ArrayList<>();
+
+    /** Creates a file, directory or link at a path that does not exist, and fails if it does. */
+    interface Content {
+        void create(Path path) throws IOException;
+    }
+
+    public VolumeWriter(PinnedFile root) {
+        this.root = root;
+    }
+
+    PinnedFile root() {
+        return root;
+    }
+
+    /** The paths of the tasks' files that were moved out of the way. */
+    public List<String> saved() {
+        return List.copyOf(saved);
+    }
+
+    /** Pins a file or directory for a mount. A missing one becomes a directory, as it does for a bind. */
+    public PinnedFile mountSource(String relative) throws IOException {
+        var source = root.descendant(relative);
+        if (source.isEmpty()) {
+            return directory(relative, false);
+        }
+        if (source.get().isDirectory() || source.get().isRegular()) {
+            return source.get();
+        }
+        source.get().close();
+        throw notDirectory(relative);
+    }
+
+    /**
+     * Pins a directory, and creates its missing parts with the owner of their parent.
+     *
+     * @param displacing whether a file or link in the way is saved under another name, instead of being an error
+     */
+    PinnedFile directory(String relative, boolean displacing) throws IOException {
+        var current = root.descendant("").orElseThrow(() -> notDirectory(relative));
+        var reached = ".";
+        for (var name : PinnedFile.names(relative)) {
+            reached += "/" + name;
+            try (var parent = current) {
+                if (displacing && exists(parent, name) && !isDirectory(parent, name)) {
+                    save(parent, reached);
+                }
+                if (!exists(parent, name)) {
+                    put(parent, name, parent.owner(), DIRECTORY_MODE, Files::createDirectory);
+                }
+                if (!isDirectory(parent, name)) {
+                    throw notDirectory(reached);
+                }
+                current = parent.child(name).orElseThrow(() -> notDirectory(relative));
+            }
+        }
+        if (!current.isDirectory()) {
+            current.close();
+            throw notDirectory(relative);
+        }
+        return current;
+    }
+
+    private static IOException notDirectory(String relative) {
+        return new IOException(relative + " is a link or is not a directory");
+    }
+
+    static boolean exists(PinnedFile directory, String name) throws IOException {
+        return Files.exists(directory.entry(name), LinkOption.NOFOLLOW_LINKS);
+    }
+
+    static boolean isDirectory(PinnedFile directory, String name) throws IOException {
+        return Files.isDirectory(directory.entry(name), LinkOption.NOFOLLOW_LINKS);
+    }
+
+    /** Creates an entry, or atomically replaces a file or link. */
+    static void put(PinnedFile directory, String name, Owner owner, int mode, Content content) throws IOException {
+        var unfinished = directory.entry(UNFINISHED);
+        Files.deleteIfExists(unfinished);
+        try {
+            content.create(unfinished);
+        } catch (IOException failure) {
+            Files.deleteIfExists(unfinished);
+            throw failure;
+        }
+        try (var file = directory.child(UNFINISHED).orElseThrow(() -> new IOException(name + " was removed"))) {
+            file.setOwner(owner);
+            file.setMode(mode);
+        }
+        Files.move(unfinished, directory.entry(name), StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    /** Renames the entry of {@code directory} whose path in the volume is {@code path}. */
+    void save(PinnedFile directory, String path) throws IOException {
+        var target = directory.entry(savedName(directory, path));
+        Files.move(directory.entry(name(path)), target, StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    /** Chooses an unused name for a task's version of a file. It is hidden, so that patterns such as {@code conf.d/*} do not match it. */
+    String savedName(PinnedFile directory, String path) throws IOException {
+        var name = name(path);
+        int end = name.offsetByCodePoints(0, Math.min(name.codePointCount(0, name.length()), SAVED_NAME_CHARACTERS));
+        for (int number = 1; number <= SAVED_VERSIONS; number++) {
+            var candidate = "." + name.substring(0, end) + ".saved-" + number;
+            if (!exists(directory, candidate)) {
+                saved.add(parent(path) + "/" + candidate);
+                return candidate;
+            }
+        }
+        throw new IOException(path + " has " + SAVED_VERSIONS + " saved versions; delete some of them");
+    }
+
+    /** {@code path} starts with {@code ./}, as in an archive. */
+    static String name(String path) {
+        return path.substring(path.lastIndexOf('/') + 1);
+    }
+
+    static String parent(String path) {
+        return path.substring(0, path.lastIndexOf('/'));
+    }
+}

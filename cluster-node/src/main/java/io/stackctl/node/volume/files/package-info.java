@@ -1,0 +1,5 @@
+/** Reads, writes and measures the data of this node's volumes. */
+@NullMarked
+package io.stackctl.node.volume.files;
+
+import org.jspecify.annotations.NullMarked;

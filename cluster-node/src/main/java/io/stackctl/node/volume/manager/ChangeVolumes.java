@@ -1,0 +1,43 @@
+package io.stackctl.node.volume.manager;
+
+import io.grpc.StatusException;
+import io.stackctl.cluster.Answered;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.RequestId;
+import io.stackctl.cluster.Revision;
+import io.stackctl.node.control.loop.ControlLoop;
+import io.stackctl.node.control.loop.Request;
+import io.stackctl.node.control.loop.RequestError;
+import io.stackctl.node.control.rpc.Replies;
+import io.stackctl.volume.VolumeOperations;
+import java.time.Instant;
+import java.util.UUID;
+import java.util.function.BiFunction;
+
+/** Applies one of the {@link VolumeOperations} to the cluster state. */
+record ChangeVolumes(RequestId id, String reason, BiFunction<ClusterState, Instant, VolumeOperations.Outcome> operation)
+        implements Request<Revision> {
+    /** A step of a transfer, which is never retried. */
+    ChangeVolumes(String reason, BiFunction<ClusterState, Instant, VolumeOperations.Outcome> operation) {
+        this(new RequestId(UUID.randomUUID().toString()), reason, operation);
+    }
+
+    Revision apply(ControlLoop loop) throws StatusException, InterruptedException {
+        return Replies.await(loop.submit(this));
+    }
+
+    @Override
+    public Planned<Revision> plan(ClusterState state, Context context) {
+        return switch (operation.apply(state, context.now())) {
+            case VolumeOperations.Outcome.Accepted(var changes) ->
+                new Planned.Accepted<>(changes, revision -> revision);
+            case VolumeOperations.Outcome.Refused(var why) ->
+                new Planned.Refused<>(RequestError.of(RequestError.Kind.CONFLICT, why));
+        };
+    }
+
+    @Override
+    public Revision again(Answered result) {
+        return result.revision();
+    }
+}

@@ -1,0 +1,58 @@
+package io.stackctl.node.volume.manager;
+
+import io.grpc.Status;
+import io.grpc.StatusException;
+import io.stackctl.node.control.rpc.Outbox;
+import io.stackctl.wire.proto.VolumeBytesCopied;
+import io.stackctl.wire.proto.VolumeProgress;
+import java.time.Duration;
+
+/** Reports a transfer's progress to its client. As a guard, it ends the transfer when the client is gone. */
+final class ClientProgress implements Guard {
+    private final Outbox<VolumeProgress> client;
+    private long reported = System.nanoTime();
+
+    ClientProgress(Outbox<VolumeProgress> client) {
+        this.client = client;
+    }
+
+    @Override
+    public void check() throws StatusException {
+        if (client.over()) {
+            throw gone();
+        }
+    }
+
+    static StatusException gone() {
+        return Status.CANCELLED
+                .withDescription("the client disconnected or stalled")
+                .asException();
+    }
+
+    void step(String text) throws StatusException, InterruptedException {
+        send(VolumeProgress.newBuilder().setStep(text));
+    }
+
+    void warn(String text) throws StatusException, InterruptedException {
+        send(VolumeProgress.newBuilder().setWarning(text));
+    }
+
+    void committed(String text) throws StatusException, InterruptedException {
+        send(VolumeProgress.newBuilder().setCommitted(text));
+    }
+
+    /** Never waits: a client that does not read must not slow the copy down. */
+    void copied(long bytes, long expected) throws InterruptedException {
+        if (System.nanoTime() - reported >= VolumeLimits.PROGRESS.toNanos()) {
+            reported = System.nanoTime();
+            var copied = VolumeBytesCopied.newBuilder().setBytes(bytes).setExpected(expected);
+            var _ = client.send(VolumeProgress.newBuilder().setCopied(copied).build(), Duration.ZERO);
+        }
+    }
+
+    private void send(VolumeProgress.Builder message) throws StatusException, InterruptedException {
+        if (!client.send(message.build(), VolumeLimits.CLIENT_STALL)) {
+            throw gone();
+        }
+    }
+}

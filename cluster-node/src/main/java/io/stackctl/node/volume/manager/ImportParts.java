@@ -1,0 +1,54 @@
+package io.stackctl.node.volume.manager;
+
+import io.grpc.StatusException;
+import io.grpc.stub.ServerCallStreamObserver;
+import io.grpc.stub.StreamObserver;
+import io.stackctl.wire.proto.ImportVolumePart;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+
+/** The messages of an importing client. One is requested for each that is taken, which bounds the queue. */
+final class ImportParts implements StreamObserver<ImportVolumePart> {
+    private final ServerCallStreamObserver<?> call;
+    private final BlockingQueue<ImportVolumePart> parts = new LinkedBlockingQueue<>();
+    private volatile boolean over;
+
+    /** Must be constructed in the RPC method. */
+    ImportParts(ServerCallStreamObserver<?> call) {
+        this.call = call;
+        call.disableAutoRequest();
+        call.request(VolumeLimits.BUFFERED);
+    }
+
+    ImportVolumePart next(Guard guard) throws StatusException, InterruptedException {
+        long end = System.nanoTime() + VolumeLimits.CLIENT_STALL.toNanos();
+        while (true) {
+            guard.check();
+            boolean last = over;
+            var part = parts.poll(last ? 0 : VolumeLimits.POLL.toNanos(), TimeUnit.NANOSECONDS);
+            if (part != null) {
+                call.request(1);
+                return part;
+            }
+            if (last || System.nanoTime() - end > 0) {
+                throw ClientProgress.gone();
+            }
+        }
+    }
+
+    @Override
+    public void onNext(ImportVolumePart part) {
+        parts.add(part);
+    }
+
+    @Override
+    public void onError(Throwable cause) {
+        over = true;
+    }
+
+    @Override
+    public void onCompleted() {
+        over = true;
+    }
+}

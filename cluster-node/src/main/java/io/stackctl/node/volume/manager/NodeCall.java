@@ -1,0 +1,179 @@
+package io.stackctl.node.volume.manager;
+
+import io.grpc.Status;
+import io.grpc.StatusException;
+import io.grpc.stub.ServerCallStreamObserver;
+import io.stackctl.node.control.session.NodeCallback;
+import io.stackctl.wire.proto.ExecInput;
+import io.stackctl.wire.proto.ExecOutput;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/** The leader's side of one volume command on a node. Calls block, with backpressure in both directions. */
+final class NodeCall implements NodeCallback, AutoCloseable {
+    private final String hostname;
+    private final Guard guard;
+    private final Runnable onEnd;
+    /** One message is requested for each that is taken, which bounds the queue. */
+    private final BlockingQueue<ExecOutput> received = new LinkedBlockingQueue<>();
+    /** gRPC's observer is not thread-safe, so it is used only under this object's lock. */
+    private Optional<ServerCallStreamObserver<ExecInput>> node = Optional.empty();
+
+    private volatile boolean over;
+
+    NodeCall(String hostname, Guard guard, Runnable onEnd) {
+        this.hostname = hostname;
+        this.guard = guard;
+        this.onEnd = onEnd;
+    }
+
+    /** Waits for the node to call back. */
+    void awaitNode() throws StatusException, InterruptedException {
+        awaitReady(VolumeLimits.NODE_WAIT);
+    }
+
+    private void awaitReady(Duration limit) throws StatusException, InterruptedException {
+        long end = System.nanoTime() + limit.toNanos();
+        while (!pollReady()) {
+            check(end);
+        }
+    }
+
+    private synchronized boolean pollReady() throws InterruptedException {
+        BooleanSupplier ready =
+                () -> over || node.filter(ServerCallStreamObserver::isReady).isPresent();
+        if (!ready.getAsBoolean()) {
+            TimeUnit.NANOSECONDS.timedWait(this, VolumeLimits.POLL.toNanos());
+        }
+        return ready.getAsBoolean();
+    }
+
+    void send(ExecInput.Builder input) throws StatusException, InterruptedException {
+        guard.check();
+        awaitReady(VolumeLimits.NODE_STALL);
+        synchronized (this) {
+            if (!over) {
+                node.orElseThrow().onNext(input.build());
+                return;
+            }
+        }
+        requireRunning();
+    }
+
+    /** Fails if the command has ended, with the node's refusal if there is one. */
+    void requireRunning() throws StatusException, InterruptedException {
+        guard.check();
+        if (over) {
+            var _ = receive();
+            throw lost();
+        }
+    }
+
+    /** The next message; empty when the node has completed the command. Throws if the node refuses. */
+    Optional<ExecOutput> receive() throws StatusException, InterruptedException {
+        long end = System.nanoTime() + VolumeLimits.NODE_STALL.toNanos();
+        guard.check();
+        while (true) {
+            boolean last = over;
+            var output = received.poll(last ? 0 : VolumeLimits.POLL.toNanos(), TimeUnit.NANOSECONDS);
+            if (output != null) {
+                requestNext();
+                if (output.hasRefused()) {
+                    throw Status.FAILED_PRECONDITION
+                            .withDescription("node " + hostname + ": " + output.getRefused())
+                            .asException();
+                }
+                return output.hasExitCode() ? Optional.empty() : Optional.of(output);
+            }
+            if (last) {
+                throw lost();
+            }
+            check(end);
+        }
+    }
+
+    /** The next message of a command that is not complete yet. */
+    ExecOutput next() throws StatusException, InterruptedException {
+        return receive().orElseThrow(this::lost);
+    }
+
+    /** Waits until the node has completed the command. */
+    void finish() throws StatusException, InterruptedException {
+        if (receive().isPresent()) {
+            throw lost();
+        }
+    }
+
+    private void check(long end) throws StatusException, InterruptedException {
+        guard.check();
+        if (System.nanoTime() - end > 0) {
+            throw Status.FAILED_PRECONDITION
+                    .withDescription("node " + hostname + " did not respond")
+                    .asException();
+        }
+    }
+
+    private StatusException lost() {
+        return lost(hostname);
+    }
+
+    static StatusException lost(String hostname) {
+        return Status.FAILED_PRECONDITION
+                .withDescription("lost the connection to node " + hostname)
+                .asException();
+    }
+
+    private synchronized void requestNext() {
+        node.filter(_ -> !over).ifPresent(stream -> stream.request(1));
+    }
+
+    @Override
+    public synchronized boolean join(ServerCallStreamObserver<ExecInput> stream) {
+        if (over || node.isPresent()) {
+            return false;
+        }
+        node = Optional.of(stream);
+        stream.request(VolumeLimits.BUFFERED);
+        notifyAll();
+        return true;
+    }
+
+    @Override
+    public void output(ExecOutput output) {
+        received.add(output);
+    }
+
+    @Override
+    public synchronized void more() {
+        notifyAll();
+    }
+
+    @Override
+    public void complete() {
+        end(ServerCallStreamObserver::onCompleted);
+    }
+
+    @Override
+    public void fail(StatusException why) {
+        end(stream -> stream.onError(why));
+    }
+
+    private synchronized void end(Consumer<ServerCallStreamObserver<ExecInput>> closeStream) {
+        if (!over) {
+            over = true;
+            onEnd.run();
+            node.filter(stream -> !stream.isCancelled()).ifPresent(closeStream);
+            notifyAll();
+        }
+    }
+
+    @Override
+    public void close() {
+        fail(Status.CANCELLED.withDescription("the operation has ended").asException());
+    }
+}

@@ -1,0 +1,85 @@
+package io.stackctl.node.volume.manager;
+
+import io.grpc.StatusException;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.LocalVolume;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.volume.VolumeReasons;
+import io.stackctl.volume.VolumeUsers;
+import io.stackctl.wire.proto.EngineVolumeMessage;
+import io.stackctl.wire.proto.VolumeQuery;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeSet;
+
+/** What a node has of a transfer's volumes. It is checked before any task is stopped; the node checks again later. */
+record NodeCopies(ClusterState state, NodeId node, SortedMap<String, EngineVolumeMessage> found) {
+    /**
+     * Fails if a container that the cluster cannot stop mounts one of the volumes.
+     *
+     * @param source whether the volumes are to be copied from the node: they are measured, and must not have disappeared
+     */
+    static NodeCopies query(
+            ClusterState state, VolumeNodes nodes, NodeId node, List<String> volumes, boolean source, Guard guard)
+            throws StatusException, InterruptedException {
+        var users = VolumeUsers.of(state);
+        for (var name : volumes) {
+            var directory = VolumeListing.directory(users, name);
+            if (directory.isPresent()) {
+                throw Refusals.refused("volume " + name + " is the host directory "
+                        + directory.get().getMountpoint()
+                        + ", which stackctl does not transfer; copy it with a tool such as rsync");
+            }
+        }
+        var query = VolumeQuery.newBuilder()
+                .addAllNames(volumes)
+                .setContents(true)
+                .setSizes(source)
+                .setIntact(source)
+                .build();
+        var copies = new NodeCopies(state, node, nodes.list(node, query, guard));
+        for (var volume : copies.found.values()) {
+            if (volume.getContainersCount() > 0) {
+                throw Refusals.refused(
+                        "volume " + volume.getName() + " is mounted by container " + volume.getContainers(0)
+                                + " on node " + copies.hostname() + ", which is not a task; stop it first");
+            }
+        }
+        return copies;
+    }
+
+    String hostname() {
+        return VolumeReasons.name(state, node);
+    }
+
+    EngineVolumeMessage require(String name) throws StatusException {
+        return Optional.ofNullable(found.get(name))
+                .orElseThrow(() -> Refusals.refused("node " + hostname() + " has no volume " + name));
+    }
+
+    boolean isIncomplete(String name) {
+        return state.volumes()
+                .get(name)
+                .filter(known -> known.copies().get(node) == LocalVolume.Copy.INCOMPLETE)
+                .isPresent();
+    }
+
+    /** The volumes that have data. */
+    Set<String> occupied() {
+        var names = new TreeSet<>(found.keySet());
+        names.removeIf(name -> Objects.requireNonNull(found.get(name)).getEmpty());
+        return names;
+    }
+
+    /** Fails if a volume has data other than that of an interrupted transfer. */
+    void requireNoData(String remedy) throws StatusException {
+        for (var name : occupied()) {
+            if (!isIncomplete(name)) {
+                throw Refusals.refused("volume " + name + " on node " + hostname() + " is not empty; " + remedy);
+            }
+        }
+    }
+}

@@ -1,0 +1,272 @@
+package io.stackctl.node.volume.manager;
+
+import io.grpc.StatusException;
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Limits;
+import io.stackctl.cluster.LocalVolume;
+import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Task;
+import io.stackctl.node.control.loop.ControlLoop;
+import io.stackctl.node.control.loop.Publisher;
+import io.stackctl.schedule.Constraints;
+import io.stackctl.volume.VolumeOperations;
+import io.stackctl.volume.VolumeOperations.Outcome;
+import io.stackctl.volume.VolumeReasons;
+import io.stackctl.volume.VolumeUsers;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A transfer in the cluster state, which keeps the tasks of its volumes stopped. It is renewed until it is committed or
+ * closed. If this manager fails, it expires, and the tasks restart with the previous copy.
+ */
+final class TransferLease implements Guard, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(TransferLease.class);
+    private static final Duration RENEWAL = Limits.VOLUME_TRANSFER_LEASE.dividedBy(6);
+
+    private final String id = UUID.randomUUID().toString();
+    private final Publisher publisher;
+    private final ControlLoop loop;
+    private final ClientProgress client;
+    private final NodeId target;
+    private final List<String> volumes;
+    private final Thread renewer = Thread.ofVirtual().name("volume-lease").unstarted(this::keepRenewed);
+
+    /** The services that were running, and should run on the target afterwards. */
+    private final Set<String> restarting = new TreeSet<>();
+
+    private volatile Optional<StatusException> failure = Optional.empty();
+    private boolean started;
+
+    TransferLease(Publisher publisher, ControlLoop loop, ClientProgress client, NodeId target, List<String> volumes) {
+        this.publisher = publisher;
+        this.loop = loop;
+        this.client = client;
+        this.target = target;
+        this.volumes = List.copyOf(volumes);
+    }
+
+    /**
+     * Begins the transfer, and waits until the tasks have stopped.
+     *
+     * @param source empty for an import
+     * @param occupied the volumes that have data on the target
+     */
+    void begin(Optional<NodeId> source, Set<String> occupied) throws StatusException, InterruptedException {
+        noteServices(publisher.state(), source.orElse(target));
+        var name = volumes.getFirst();
+        started = true;
+        apply(
+                "begin",
+                (state, now) -> checked(
+                        source.map(from -> VolumeOperations.beginMove(state, name, from, target, id, now))
+                                .orElseGet(() -> VolumeOperations.beginImport(state, name, target, id, now)),
+                        state,
+                        occupied));
+        renewer.start();
+        var services = new TreeSet<String>();
+        var state = publisher.state();
+        VolumeOperations.stopping(state, id)
+                .forEach(task -> services.add(state.spec(task.spec()).name()));
+        if (!services.isEmpty()) {
+            client.step("Stopping " + String.join(", ", services));
+        }
+        long end = System.nanoTime() + VolumeLimits.STOPPING.toNanos();
+        while (!VolumeOperations.stopping(publisher.state(), id).isEmpty()) {
+            pause(end, "the tasks of " + String.join(", ", services) + " did not stop in time");
+        }
+    }
+
+    /** Data that was on the target before is an old copy, not an incomplete one that a retry may overwrite. */
+    private Outcome checked(Outcome outcome, ClusterState before, Set<String> occupied) {
+        if (!(outcome instanceof Outcome.Accepted(var changes))) {
+            return outcome;
+        }
+        var marked = new ArrayList<Change>();
+        var names = new TreeSet<String>();
+        for (var change : changes) {
+            if (change instanceof Change.PutVolume(var volume)
+                    && names.add(volume.name())
+                    && occupied.contains(volume.name())
+                    && before.volumes()
+                            .get(volume.name())
+                            .filter(known -> known.copies().containsKey(target))
+                            .isEmpty()) {
+                marked.add(new Change.PutVolume(volume.with(target, LocalVolume.Copy.RETIRED)));
+            } else {
+                marked.add(change);
+            }
+        }
+        return names.equals(new TreeSet<>(volumes))
+                ? new Outcome.Accepted(marked)
+                : new Outcome.Refused("the services of the volume have just changed; run the command again");
+    }
+
+    private void noteServices(ClusterState state, NodeId source) throws StatusException, InterruptedException {
+        var users = VolumeUsers.of(state);
+        var node = state.nodes().get(target);
+        var excluded = new TreeSet<String>();
+        var pinned = new TreeSet<String>();
+        for (var volume : volumes) {
+            for (var user : users.of(volume)) {
+                if (user.mount().pins() && !user.derived()) {
+                    if (node.filter(Constraints.allowed(user.spec().placement()))
+                            .isEmpty()) {
+                        excluded.add(user.spec().name());
+                    } else if (!user.spec().mode().job()) {
+                        pinned.add(user.spec().name());
+                    }
+                }
+            }
+            VolumeOperations.tasks(state, volume, source::equals)
+                    .filter(Task::wanted)
+                    .map(task -> state.spec(task.spec()).name())
+                    .filter(pinned::contains)
+                    .forEach(restarting::add);
+            // Tasks that wait for the volume have no node yet.
+            state.tasks()
+                    .values()
+                    .filter(task -> task.wanted() && task.node().isEmpty())
+                    .map(task -> state.spec(task.spec()).name())
+                    .filter(pinned::contains)
+                    .forEach(restarting::add);
+        }
+        var hostname = VolumeReasons.name(state, target);
+        for (var service : excluded) {
+            client.warn("the placement constraints of service " + service + " exclude node " + hostname
+                    + "; its tasks cannot use the volume there until you change them");
+        }
+        if (node.filter(known -> known.availability() != Node.Availability.ACTIVE)
+                .isPresent()) {
+            client.warn("node " + hostname + " is not active; no task starts there until you run"
+                    + " `stackctl node update --availability active " + hostname + "`");
+            restarting.clear();
+        }
+    }
+
+    private void keepRenewed() {
+        try {
+            while (true) {
+                TimeUnit.NANOSECONDS.sleep(RENEWAL.toNanos());
+                renew();
+            }
+        } catch (StatusException refused) {
+            failure = Optional.of(refused);
+        } catch (InterruptedException _) {
+            // The transfer has ended.
+        }
+    }
+
+    /** Confirms with a quorum that the tasks stay stopped for another lease period. */
+    void renew() throws StatusException, InterruptedException {
+        apply("renew", (state, now) -> VolumeOperations.renew(state, id, now));
+    }
+
+    @Override
+    public void check() throws StatusException {
+        client.check();
+        var failed = failure;
+        if (failed.isPresent()) {
+            throw failed.get();
+        }
+    }
+
+    /** Switches the location, reports {@code result}, and unless detached waits for the services. */
+    void commit(String result, boolean detach) throws StatusException, InterruptedException {
+        renewer.interrupt();
+        renewer.join();
+        apply("commit", (state, _) -> VolumeOperations.commit(state, id));
+        started = false;
+        failure = Optional.empty();
+        LOG.info("{}", result);
+        client.committed(result);
+        if (detach || restarting.isEmpty()) {
+            return;
+        }
+        client.step("Starting " + String.join(", ", restarting));
+        long end = System.nanoTime() + VolumeLimits.STARTING.toNanos();
+        for (var service : restarting) {
+            while (isStarting(publisher.state(), service)) {
+                var missing = missingVolume(publisher.state(), service);
+                if (missing.isPresent()) {
+                    client.warn("service " + service + " still waits: " + missing.get());
+                    break;
+                }
+                pause(end, "service " + service + " is not running yet; see `stackctl service ps " + service + "`");
+            }
+        }
+    }
+
+    /** A task on the target waits for another of its volumes, as after the loss of the engine's data directory. */
+    private Optional<String> missingVolume(ClusterState state, String service) {
+        return state.tasks()
+                .values()
+                .filter(task -> task.node().equals(Optional.of(target))
+                        && state.spec(task.spec()).name().equals(service))
+                .flatMap(task -> task.volumeWait().stream())
+                .findFirst();
+    }
+
+    private boolean isStarting(ClusterState state, String service) {
+        var tasks = state.tasks()
+                .values()
+                .filter(task -> state.spec(task.spec()).name().equals(service))
+                .toList();
+        boolean expected =
+                state.services().values().anyMatch(it -> it.name().equals(service) && !it.removing() && !it.stopped());
+        return expected
+                && tasks.stream()
+                        .noneMatch(task -> task.wanted()
+                                && task.phase() == Phase.RUNNING
+                                && task.node().equals(Optional.of(target)));
+    }
+
+    private void pause(long end, String timeout) throws StatusException, InterruptedException {
+        check();
+        if (System.nanoTime() - end > 0) {
+            throw Refusals.refused(timeout);
+        }
+        TimeUnit.NANOSECONDS.sleep(VolumeLimits.POLL.toNanos());
+    }
+
+    private void apply(String step, BiFunction<ClusterState, Instant, Outcome> operation)
+            throws StatusException, InterruptedException {
+        var revision = new ChangeVolumes(step + " the transfer of volume " + volumes.getFirst(), operation).apply(loop);
+        long end = System.nanoTime() + VolumeLimits.NODE_WAIT.toNanos();
+        // What follows reads the published state, which must include this step.
+        while (publisher.state().revision().compareTo(revision) < 0) {
+            pause(end, "the cluster did not respond in time");
+        }
+    }
+
+    /** Abandons the transfer unless it was committed. */
+    @Override
+    public void close() {
+        renewer.interrupt();
+        try {
+            if (started) {
+                var _ = new ChangeVolumes(
+                                "abandon the transfer of volume " + volumes.getFirst(),
+                                (state, _) -> VolumeOperations.abandon(state, id))
+                        .apply(loop);
+            }
+        } catch (StatusException failed) {
+            LOG.info("the transfer of volume {} is left to expire: {}", volumes.getFirst(), failed.getMessage());
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,136 @@
+package io.stackctl.node.volume.manager;
+
+import io.grpc.StatusException;
+import io.stackctl.cluster.Answered;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Grant;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.RequestId;
+import io.stackctl.node.control.loop.Publisher;
+import io.stackctl.node.control.loop.Request;
+import io.stackctl.node.control.loop.RequestError;
+import io.stackctl.node.control.session.AgentService;
+import io.stackctl.node.control.session.CommandBroker;
+import io.stackctl.node.trust.Principal;
+import io.stackctl.policy.Permission;
+import io.stackctl.policy.SpecPolicy;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.volume.VolumeAdoption;
+import io.stackctl.volume.VolumeAdoption.Found;
+import io.stackctl.wire.proto.DataLossMessage;
+import io.stackctl.wire.proto.EngineVolumeMessage;
+import io.stackctl.wire.proto.VolumeQuery;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Asks the nodes for the volumes that services are about to mount and that have no location yet. */
+public final class VolumeDiscovery {
+    private final Publisher publisher;
+    private final VolumeNodes nodes;
+
+    public VolumeDiscovery(Publisher publisher, AgentService agents, CommandBroker broker) {
+        this.publisher = publisher;
+        this.nodes = new VolumeNodes(publisher, agents, broker);
+    }
+
+    /** What the nodes reported about the volumes of these services. */
+    public record Findings(List<ServiceSpec> services, VolumeAdoption.Survey survey) {
+        /** The state on which the services would be planned. */
+        public ClusterState located(ClusterState state) throws StatusException {
+            var adoption = VolumeAdoption.of(state, services, survey);
+            if (!adoption.refusals().isEmpty()) {
+                throw Refusals.refused(String.join("\n", adoption.refusals()));
+            }
+            return state.with(adoption.changes());
+        }
+
+        public List<String> notes(ClusterState state) {
+            return VolumeAdoption.of(state, services, survey).notes();
+        }
+
+        /** The request, which then also records the locations. Nothing is recorded if it is refused. */
+        public <T> Request<T> with(Request<T> request) {
+            return services.isEmpty() ? request : new Located<>(request, this);
+        }
+    }
+
+    private record Located<T>(Request<T> request, Findings findings) implements Request<T> {
+        @Override
+        public RequestId id() {
+            return request.id();
+        }
+
+        @Override
+        public String reason() {
+            return request.reason();
+        }
+
+        @Override
+        public Planned<T> plan(ClusterState state, Context context) {
+            var adoption = VolumeAdoption.of(state, findings.services(), findings.survey());
+            if (!adoption.refusals().isEmpty()) {
+                return new Planned.Refused<>(
+                        RequestError.of(RequestError.Kind.CONFLICT, String.join("\n", adoption.refusals())));
+            }
+            return switch (request.plan(state.with(adoption.changes()), context)) {
+                case Planned.Refused<T> refused -> refused;
+                case Planned.Accepted<T>(var changes, var reply) ->
+                    new Planned.Accepted<>(
+                            Stream.concat(adoption.changes().stream(), changes.stream())
+                                    .toList(),
+                            reply);
+            };
+        }
+
+        @Override
+        public T again(Answered result) {
+            return request.again(result);
+        }
+    }
+
+    public Findings find(List<ServiceSpec> services) {
+        var state = publisher.state();
+        var permitted = VolumeAdoption.unlocated(state, services).isEmpty()
+                ? List.<ServiceSpec>of()
+                : permitted(state, services);
+        var names = VolumeAdoption.unlocated(state, permitted);
+        var found = new TreeMap<NodeId, SortedMap<String, Found>>();
+        if (!names.isEmpty()) {
+            var query = VolumeQuery.newBuilder()
+                    .addAllNames(names)
+                    .setDiscover(true)
+                    .build();
+            nodes.survey(query, VolumeLimits.DISCOVERY).volumes().forEach((node, volumes) -> {
+                var kinds = new TreeMap<String, Found>();
+                volumes.forEach((name, volume) -> kinds.put(name, kind(volume)));
+                found.put(node, kinds);
+            });
+        }
+        return new Findings(names.isEmpty() ? List.of() : permitted, new VolumeAdoption.Survey(found));
+    }
+
+    /** Leaves out the discarded anonymous volumes that are empty. {@code before}: the state that the plan changes. */
+    public List<DataLossMessage> withData(List<DataLossMessage> losses, ClusterState before) {
+        return EmptyVolumes.without(losses, before, nodes);
+    }
+
+    private static Found kind(EngineVolumeMessage volume) {
+        if (volume.getShared() || !volume.getDriver().equals("local")) {
+            return Found.SHARED;
+        }
+        return volume.getEmpty() ? Found.EMPTY : Found.DATA;
+    }
+
+    /** The result tells where a volume is, so it is limited to the volumes that the caller may mount. */
+    private static List<ServiceSpec> permitted(ClusterState state, List<ServiceSpec> services) {
+        var grant = Principal.current().grant();
+        var policy = new SpecPolicy(grant);
+        return services.stream()
+                .filter(service -> grant.role() == Grant.Role.ADMIN
+                        || policy.check(state, service).stream()
+                                .noneMatch(violation -> violation.needs().kind() == Permission.Kind.VOLUME))
+                .toList();
+    }
+}

@@ -1,0 +1,170 @@
+package io.stackctl.node.volume.manager;
+
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.LocalVolume;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.Service;
+import io.stackctl.node.trust.Principal;
+import io.stackctl.spec.AnonymousVolumes;
+import io.stackctl.spec.DataDirectory;
+import io.stackctl.spec.MountSpec;
+import io.stackctl.spec.Namespace;
+import io.stackctl.volume.VolumeMount;
+import io.stackctl.volume.VolumeNames;
+import io.stackctl.volume.VolumeReasons;
+import io.stackctl.volume.VolumeUsers;
+import io.stackctl.wire.Pairs;
+import io.stackctl.wire.proto.EngineVolumeMessage;
+import io.stackctl.wire.proto.ListVolumesReply;
+import io.stackctl.wire.proto.ListedVolume;
+import io.stackctl.wire.proto.ListedVolumeCopy;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Combines the recorded locations with what the nodes report. */
+final class VolumeListing {
+    private VolumeListing() {}
+
+    /** {@code wanted}: empty for all volumes. */
+    static ListVolumesReply of(ClusterState state, VolumeNodes.Survey survey, List<String> wanted) {
+        var places = new TreeMap<String, SortedSet<NodeId>>();
+        state.volumes()
+                .values()
+                .forEach(volume ->
+                        places.put(volume.name(), new TreeSet<>(volume.copies().keySet())));
+        survey.volumes()
+                .forEach((node, found) -> found.keySet()
+                        .forEach(name -> places.computeIfAbsent(name, _ -> new TreeSet<>())
+                                .add(node)));
+        var awaited = awaited(state);
+        awaited.forEach((name, nodes) ->
+                places.computeIfAbsent(name, _ -> new TreeSet<>()).addAll(nodes));
+        var users = VolumeUsers.of(state);
+        var reply = ListVolumesReply.newBuilder();
+        survey.failures().values().forEach(reply::addWarnings);
+        places.forEach((name, nodes) -> {
+            if (!nodes.isEmpty() && (wanted.isEmpty() || wanted.contains(name))) {
+                var copies = nodes.stream()
+                        .map(node -> copy(state, survey, name, node, directory(users, name)))
+                        .map(copy -> isAwaited(copy, awaited.getOrDefault(name, new TreeSet<>()))
+                                ? copy.toBuilder().setStatus("current").build()
+                                : copy)
+                        .toList();
+                reply.addVolumes(ListedVolume.newBuilder()
+                        .setName(name)
+                        .setStack(stack(state, users, name, copies))
+                        .addAllServices(users.names(name))
+                        .addAllCopies(copies));
+            }
+        });
+        return reply.build();
+    }
+
+    /** The volumes of the tasks that wait on their nodes. Those of a global service have no location to be listed by. */
+    private static Map<String, SortedSet<NodeId>> awaited(ClusterState state) {
+        var awaited = new TreeMap<String, SortedSet<NodeId>>();
+        state.tasks()
+                .values()
+                .filter(task -> task.node().isPresent() && task.volumeWait().isPresent())
+                .forEach(task -> VolumeNames.guarded(state.spec(task.spec()), task.slot())
+                        .forEach(name -> awaited.computeIfAbsent(name, _ -> new TreeSet<>())
+                                .add(task.node().orElseThrow())));
+        return awaited;
+    }
+
+    private static boolean isAwaited(ListedVolumeCopy copy, SortedSet<NodeId> awaitedOn) {
+        return copy.getStatus().equals("untracked") && awaitedOn.contains(new NodeId(copy.getNodeId()));
+    }
+
+    /** Omits the volumes and services of the stacks that the caller may not see. */
+    static ListVolumesReply visible(ListVolumesReply all, ClusterState state, Principal caller) {
+        if (caller.grant().isAdmin()) {
+            return all;
+        }
+        var services =
+                caller.visible(state).services().values().map(Service::name).collect(Collectors.toSet());
+        var reply = all.toBuilder().clearVolumes();
+        all.getVolumesList().stream()
+                .filter(volume -> caller.grant().covers(volume.getStack()))
+                .forEach(volume -> reply.addVolumes(volume.toBuilder()
+                        .clearServices()
+                        .addAllServices(volume.getServicesList().stream()
+                                .filter(services::contains)
+                                .toList())));
+        return reply.build();
+    }
+
+    private static ListedVolumeCopy copy(
+            ClusterState state,
+            VolumeNodes.Survey survey,
+            String name,
+            NodeId node,
+            Optional<EngineVolumeMessage> directory) {
+        var found = Optional.ofNullable(survey.volumes().get(node));
+        var copy = ListedVolumeCopy.newBuilder()
+                .setNodeId(node.value())
+                .setHostname(VolumeReasons.name(state, node))
+                .setStatus(status(state.volumes().get(name).orElseGet(() -> LocalVolume.named(name)), node))
+                .setResponded(found.isPresent());
+        directory.or(() -> found.map(volumes -> volumes.get(name))).ifPresent(copy::setFound);
+        return copy.build();
+    }
+
+    private static String status(LocalVolume volume, NodeId node) {
+        var transfer = volume.transfer().filter(its -> its.involves(node));
+        if (transfer.isPresent()) {
+            return transfer.get().to().equals(node) ? "receiving" : "moving";
+        }
+        return switch (volume.copies().get(node)) {
+            case null -> "untracked";
+            case CURRENT -> "current";
+            case RETIRED -> "old";
+            case INCOMPLETE -> "incomplete";
+        };
+    }
+
+    /** The latest declaration takes precedence: a volume that a stack now declares as external still has its old label. */
+    private static String stack(ClusterState state, VolumeUsers users, String name, List<ListedVolumeCopy> copies) {
+        var recorded = state.volumes().get(name).flatMap(LocalVolume::owner);
+        if (recorded.isPresent() && users.of(name).isEmpty()) {
+            return recorded.get();
+        }
+        Stream<Map<String, String>> labels = users.of(name).isEmpty()
+                ? copies.stream().map(copy -> Pairs.fromMessages(copy.getFound().getLabelsList()))
+                : directory(users, name).isPresent()
+                        ? users.of(name).stream()
+                                .map(user -> user.spec().container().labels())
+                        : mounts(users, name).map(MountSpec.Volume::labels);
+        return labels.map(each -> each.getOrDefault(Namespace.LABEL, ""))
+                .filter(stack -> !stack.isEmpty())
+                .findFirst()
+                .orElse("");
+    }
+
+    /** The mounts that refer to the volume, directly or through a template. */
+    static Stream<MountSpec.Volume> mounts(VolumeUsers users, String name) {
+        return users.of(name).stream()
+                .flatMap(user -> AnonymousVolumes.mounts(user.spec()).stream()
+                        .flatMap(mount -> mount instanceof MountSpec.Volume volume ? Stream.of(volume) : Stream.empty())
+                        .filter(volume -> VolumeMount.refersTo(user.spec(), volume, name)));
+    }
+
+    /** Describes a {@link DataDirectory}, which the engine does not list. */
+    static Optional<EngineVolumeMessage> directory(VolumeUsers users, String name) {
+        return users.of(name).stream()
+                .flatMap(user -> DataDirectory.of(user.spec()).stream()
+                        .filter(directory -> directory.volume().equals(name))
+                        .map(directory -> EngineVolumeMessage.newBuilder()
+                                .setName(name)
+                                .setDriver("bind")
+                                .setMountpoint(directory.path())
+                                .build()))
+                .findFirst();
+    }
+}

@@ -1,0 +1,72 @@
+package io.stackctl.node.volume.manager;
+
+import io.grpc.StatusException;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.LocalVolume;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.NodesNamed;
+import io.stackctl.node.control.rpc.Replies;
+import io.stackctl.volume.VolumeReasons;
+import io.stackctl.volume.VolumeUsers;
+import io.stackctl.wire.proto.VolumeQuery;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/** Finds the node that a volume command refers to. */
+record VolumeLookup(ClusterState state, VolumeNodes nodes, String volume) {
+    /** The node of that name, or a removed node on which the volume is still recorded. */
+    NodeId named(String node) throws StatusException {
+        var named = NodesNamed.of(state.nodes().values().toList(), node);
+        if (named.only().isPresent()) {
+            return named.only().get().id();
+        }
+        return state.volumes().get(volume).stream()
+                .flatMap(known -> known.copies().keySet().stream())
+                .filter(id -> id.value().equals(node))
+                .findFirst()
+                .orElseThrow(() -> Replies.notFound(named.ambiguity().orElse("no such node: " + node)));
+    }
+
+    SortedSet<NodeId> current() {
+        return state.volumes().get(volume).map(LocalVolume::nodes).orElseGet(TreeSet::new);
+    }
+
+    /**
+     * The given node, or else the only one with a current copy, or else the only one that has the volume at all.
+     *
+     * @param flag the option that selects a node
+     */
+    Optional<NodeId> find(String given, String flag) throws StatusException {
+        if (!given.isEmpty()) {
+            return Optional.of(named(given));
+        }
+        var candidates = current();
+        // The copies of a global service have no location.
+        if (candidates.isEmpty() || (VolumeUsers.of(state).isGlobal(volume) && !isClaimed())) {
+            nodes.survey(VolumeQuery.newBuilder().addNames(volume).build())
+                    .volumes()
+                    .forEach((node, found) -> {
+                        if (!found.isEmpty()) {
+                            candidates.add(node);
+                        }
+                    });
+        }
+        if (candidates.size() > 1) {
+            throw Refusals.refused("volume " + volume + " is on several nodes ("
+                    + VolumeReasons.names(state, candidates) + "); select one with " + flag);
+        }
+        return candidates.stream().findFirst();
+    }
+
+    private boolean isClaimed() {
+        return state.volumes()
+                .get(volume)
+                .filter(known -> !known.claims().isEmpty())
+                .isPresent();
+    }
+
+    NodeId require(String given, String flag) throws StatusException {
+        return find(given, flag).orElseThrow(() -> Replies.notFound("no such volume: " + volume));
+    }
+}

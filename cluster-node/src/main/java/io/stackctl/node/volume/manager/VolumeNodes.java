@@ -1,0 +1,184 @@
+package io.stackctl.node.volume.manager;
+
+import io.grpc.StatusException;
+import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.node.control.loop.Publisher;
+import io.stackctl.node.control.session.AgentService;
+import io.stackctl.node.control.session.AgentSession;
+import io.stackctl.node.control.session.CommandBroker;
+import io.stackctl.volume.VolumeReasons;
+import io.stackctl.wire.FieldFormats;
+import io.stackctl.wire.proto.EngineVolumeMessage;
+import io.stackctl.wire.proto.ExecRequest;
+import io.stackctl.wire.proto.ExecStart;
+import io.stackctl.wire.proto.ManagerMessage;
+import io.stackctl.wire.proto.VolumeCommand;
+import io.stackctl.wire.proto.VolumeQuery;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+
+/** Sends volume commands to the nodes. */
+final class VolumeNodes {
+    /** The log format of the first version whose agents know volume commands. */
+    private static final int FORMAT = 7;
+
+    /** The log format of the first version whose agents notice that a volume has disappeared. */
+    private static final int GUARDING_FORMAT = 8;
+
+    /** The log format of the first version whose agents send volume data to each other. */
+    private static final int DIRECT_FORMAT = 8;
+
+    private final Publisher publisher;
+    private final AgentService agents;
+    private final CommandBroker broker;
+    private final Semaphore queries = new Semaphore(VolumeLimits.QUERIES);
+
+    /** The volumes of the nodes that responded, and why the others did not. */
+    record Survey(Map<NodeId, SortedMap<String, EngineVolumeMessage>> volumes, Map<NodeId, String> failures) {}
+
+    VolumeNodes(Publisher publisher, AgentService agents, CommandBroker broker) {
+        this.publisher = publisher;
+        this.agents = agents;
+        this.broker = broker;
+    }
+
+    NodeCall open(NodeId node, VolumeCommand.Builder command, Guard guard)
+            throws StatusException, InterruptedException {
+        var hostname = VolumeReasons.name(publisher.state(), node);
+        var session = session(node, hostname, guard);
+        var id = UUID.randomUUID().toString();
+        // A stream does not notice a cut cable, but the session does.
+        Guard connected = () -> {
+            guard.check();
+            if (!agents.session(node).equals(Optional.of(session))) {
+                throw NodeCall.lost(hostname);
+            }
+        };
+        var call = new NodeCall(hostname, connected, () -> broker.forget(id));
+        broker.expect(id, node, call);
+        var request = ExecRequest.newBuilder()
+                .setId(id)
+                .setStart(ExecStart.newBuilder().setVolume(command));
+        try {
+            var message = ManagerMessage.newBuilder().setCommand(request).build();
+            if (!session.send(FieldFormats.without(message, session.formats()))) {
+                throw NodeCall.lost(hostname);
+            }
+            call.awaitNode();
+            return call;
+        } catch (StatusException | InterruptedException failure) {
+            call.close();
+            throw failure;
+        }
+    }
+
+    /** Waits for the node's session: a node that is up connects to a new leader within seconds. */
+    private AgentSession session(NodeId node, String hostname, Guard guard)
+            throws StatusException, InterruptedException {
+        long end = System.nanoTime() + VolumeLimits.NODE_WAIT.toNanos();
+        var session = agents.session(node);
+        while (session.isEmpty() && isUp(node) && System.nanoTime() - end < 0) {
+            guard.check();
+            TimeUnit.NANOSECONDS.sleep(VolumeLimits.POLL.toNanos());
+            session = agents.session(node);
+        }
+        if (session.isEmpty()) {
+            throw Refusals.refused("node " + hostname
+                    + (publisher.state().nodes().contains(node) ? " is down" : " was removed from the cluster"));
+        }
+        if (session.get().formats() < FORMAT) {
+            throw Refusals.refused("the daemon on node " + hostname + " is too old for volume commands; upgrade it");
+        }
+        return session.get();
+    }
+
+    private boolean isUp(NodeId node) {
+        return publisher
+                .state()
+                .nodes()
+                .get(node)
+                .filter(known -> known.status().state() != Node.State.DOWN)
+                .isPresent();
+    }
+
+    /** The node's volumes by name. */
+    SortedMap<String, EngineVolumeMessage> list(NodeId node, VolumeQuery query, Guard guard)
+            throws StatusException, InterruptedException {
+        var found = new TreeMap<String, EngineVolumeMessage>();
+        try (var call = open(node, VolumeCommand.newBuilder().setList(query), guard)) {
+            for (var output = call.receive(); output.isPresent(); output = call.receive()) {
+                found.put(output.get().getVolume().getName(), output.get().getVolume());
+                if (found.size() > VolumeLimits.VOLUMES_PER_NODE) {
+                    throw Refusals.refused("node " + VolumeReasons.name(publisher.state(), node) + " has more than "
+                            + VolumeLimits.VOLUMES_PER_NODE + " named volumes");
+                }
+            }
+        }
+        return found;
+    }
+
+    /** Lets tasks start with the node's volume as it is now. An older agent holds no task back. */
+    void accept(NodeId node, String name) throws StatusException, InterruptedException {
+        if (session(node, VolumeReasons.name(publisher.state(), node), () -> {}).formats() >= GUARDING_FORMAT) {
+            try (var call = open(node, VolumeCommand.newBuilder().setAccept(name), () -> {})) {
+                call.finish();
+            }
+        }
+    }
+
+    /** Whether the node's agent can be either end of a direct transfer. */
+    boolean transfersDirectly(NodeId node) {
+        return agents.session(node)
+                .filter(session -> session.formats() >= DIRECT_FORMAT)
+                .isPresent();
+    }
+
+    boolean isConnected(NodeId node) {
+        return agents.session(node).isPresent();
+    }
+
+    /** Queries all nodes. */
+    Survey survey(VolumeQuery query) {
+        return survey(query, VolumeLimits.LISTING);
+    }
+
+    Survey survey(VolumeQuery query, Duration limit) {
+        var survey = new Survey(new ConcurrentSkipListMap<>(), new ConcurrentSkipListMap<>());
+        long end = System.nanoTime() + limit.toNanos();
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            publisher.state().nodes().keys().forEach(node -> threads.execute(() -> query(node, query, end, survey)));
+        }
+        return survey;
+    }
+
+    private void query(NodeId node, VolumeQuery query, long end, Survey survey) {
+        var late = "node " + VolumeReasons.name(publisher.state(), node) + " did not respond in time";
+        try {
+            if (!queries.tryAcquire(end - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+                throw Refusals.refused(late);
+            }
+            try {
+                survey.volumes().put(node, list(node, query, () -> {
+                    if (System.nanoTime() - end > 0) {
+                        throw Refusals.refused(late);
+                    }
+                }));
+            } finally {
+                queries.release();
+            }
+        } catch (StatusException failure) {
+            survey.failures().put(node, String.valueOf(failure.getStatus().getDescription()));
+        } catch (InterruptedException _) {
+            survey.failures().put(node, late);
+        }
+    }
+}

@@ -1,0 +1,235 @@
+package io.stackctl.node.volume.manager;
+
+import io.grpc.Context;
+import io.grpc.Status;
+import io.grpc.StatusException;
+import io.grpc.stub.ServerCallStreamObserver;
+import io.grpc.stub.StreamObserver;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.RequestId;
+import io.stackctl.node.control.containment.Bug;
+import io.stackctl.node.control.loop.ControlLoop;
+import io.stackctl.node.control.loop.Publisher;
+import io.stackctl.node.control.rpc.Outbox;
+import io.stackctl.node.control.rpc.Replies;
+import io.stackctl.node.control.session.AgentService;
+import io.stackctl.node.control.session.CommandBroker;
+import io.stackctl.node.trust.Principal;
+import io.stackctl.volume.VolumeOperations;
+import io.stackctl.volume.VolumeReasons;
+import io.stackctl.wire.proto.ExportVolumeRequest;
+import io.stackctl.wire.proto.ImportVolumePart;
+import io.stackctl.wire.proto.ListVolumesReply;
+import io.stackctl.wire.proto.ListVolumesRequest;
+import io.stackctl.wire.proto.MoveVolumeRequest;
+import io.stackctl.wire.proto.VolumeArchivePart;
+import io.stackctl.wire.proto.VolumeChangedReply;
+import io.stackctl.wire.proto.VolumeCommand;
+import io.stackctl.wire.proto.VolumeCopyRequest;
+import io.stackctl.wire.proto.VolumeProgress;
+import io.stackctl.wire.proto.VolumeQuery;
+import io.stackctl.wire.proto.VolumeRead;
+import io.stackctl.wire.proto.VolumesGrpc;
+import java.util.List;
+import java.util.concurrent.Semaphore;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Serves the {@code volume} commands. */
+public final class VolumeService extends VolumesGrpc.VolumesImplBase {
+    private static final Logger LOG = LoggerFactory.getLogger(VolumeService.class);
+
+    private final Publisher publisher;
+    private final ControlLoop loop;
+    private final VolumeNodes nodes;
+    private final Semaphore streams = new Semaphore(VolumeLimits.STREAMS);
+
+    public VolumeService(Publisher publisher, ControlLoop loop, AgentService agents, CommandBroker broker) {
+        this.publisher = publisher;
+        this.loop = loop;
+        this.nodes = new VolumeNodes(publisher, agents, broker);
+    }
+
+    @Override
+    public void listVolumes(ListVolumesRequest request, StreamObserver<ListVolumesReply> observer) {
+        Replies.respond(observer, () -> {
+            var survey = nodes.survey(VolumeQuery.newBuilder()
+                    .addAllNames(request.getNamesList())
+                    .setSizes(request.getSizes())
+                    .build());
+            var state = publisher.state();
+            return VolumeListing.visible(
+                    VolumeListing.of(state, survey, request.getNamesList()), state, Principal.current());
+        });
+    }
+
+    @Override
+    public void removeVolume(VolumeCopyRequest request, StreamObserver<VolumeChangedReply> observer) {
+        Replies.respond(observer, () -> {
+            var name = Refusals.validName(request.getName());
+            var node = new NodeId(request.getNodeId());
+            var reason = "remove volume " + name;
+            // Checked by the control loop, so that a deposed leader deletes nothing.
+            var _ = new ChangeVolumes(
+                            reason,
+                            (state, _) -> VolumeOperations.inUse(state, name, node)
+                                    .<VolumeOperations.Outcome>map(VolumeOperations.Outcome.Refused::new)
+                                    .orElseGet(() -> new VolumeOperations.Outcome.Accepted(List.of())))
+                    .apply(loop);
+            // The record goes last, so that it is kept if the data is.
+            if (publisher.state().nodes().contains(node)) {
+                try (var call = nodes.open(node, VolumeCommand.newBuilder().setRemove(name), () -> {})) {
+                    call.finish();
+                }
+                LOG.info("removed volume {} on node {}", name, VolumeReasons.name(publisher.state(), node));
+            }
+            var id = new RequestId(request.getRequestId());
+            boolean untracked = mayHaveUntrackedCopies(name, node);
+            var _ = new ChangeVolumes(id, reason, (state, _) -> VolumeOperations.remove(state, name, node, untracked))
+                    .apply(loop);
+            return VolumeChangedReply.getDefaultInstance();
+        });
+    }
+
+    /** Asks the nodes only if the record of the volume's owner would go with this copy. */
+    private boolean mayHaveUntrackedCopies(String name, NodeId removed) {
+        if (publisher
+                .state()
+                .volumes()
+                .get(name)
+                .filter(known -> known.owner().isPresent()
+                        && known.without(removed).copies().isEmpty())
+                .isEmpty()) {
+            return false;
+        }
+        var survey = nodes.survey(VolumeQuery.newBuilder().addNames(name).build(), VolumeLimits.DISCOVERY);
+        return !survey.failures().isEmpty()
+                || survey.volumes().values().stream().anyMatch(found -> !found.isEmpty());
+    }
+
+    @Override
+    public void forgetVolume(VolumeCopyRequest request, StreamObserver<VolumeChangedReply> observer) {
+        Replies.respond(observer, () -> {
+            var name = Refusals.validName(request.getName());
+            var node = new NodeId(request.getNodeId());
+            var _ = new ChangeVolumes(
+                            new RequestId(request.getRequestId()),
+                            "forget volume " + name,
+                            (state, _) -> VolumeOperations.forget(state, name, node))
+                    .apply(loop);
+            if (nodes.isConnected(node)
+                    || VolumeOperations.waitedForOn(publisher.state(), name).contains(node)) {
+                try {
+                    nodes.accept(node, name);
+                } catch (StatusException failure) {
+                    // A released location is all that the tasks need to start elsewhere, as when the engine is down.
+                    if (VolumeOperations.waitedForOn(publisher.state(), name).contains(node)) {
+                        throw failure;
+                    }
+                }
+            }
+            return VolumeChangedReply.getDefaultInstance();
+        });
+    }
+
+    @Override
+    public void exportVolume(ExportVolumeRequest request, StreamObserver<VolumeArchivePart> observer) {
+        var client = new Outbox<>((ServerCallStreamObserver<VolumeArchivePart>) observer);
+        stream(client, () -> export(request, client));
+    }
+
+    private void export(ExportVolumeRequest request, Outbox<VolumeArchivePart> client)
+            throws StatusException, InterruptedException {
+        var name = Refusals.validName(request.getName());
+        var node = new VolumeLookup(publisher.state(), nodes, name).require(request.getNode(), "--node");
+        Guard guard = () -> {
+            if (client.over()) {
+                throw ClientProgress.gone();
+            }
+        };
+        var found = nodes.list(
+                        node,
+                        VolumeQuery.newBuilder()
+                                .addNames(name)
+                                .setSizes(true)
+                                .setIntact(true)
+                                .build(),
+                        guard)
+                .get(name);
+        send(client, VolumeArchivePart.newBuilder().setExpected(found == null ? 0 : found.getSize()));
+        LOG.info("exporting volume {} from node {}", name, VolumeReasons.name(publisher.state(), node));
+        var read = VolumeRead.newBuilder().setName(name).setLive(request.getLive());
+        try (var reader = nodes.open(node, VolumeCommand.newBuilder().setRead(read), guard)) {
+            var output = reader.next();
+            for (; !output.hasDigest(); output = reader.next()) {
+                send(client, VolumeArchivePart.newBuilder().setData(output.getOutput()));
+            }
+            reader.finish();
+            send(client, VolumeArchivePart.newBuilder().setDigest(output.getDigest()));
+        }
+    }
+
+    private static void send(Outbox<VolumeArchivePart> client, VolumeArchivePart.Builder part)
+            throws StatusException, InterruptedException {
+        if (!client.send(part.build(), VolumeLimits.CLIENT_STALL)) {
+            throw ClientProgress.gone();
+        }
+    }
+
+    @Override
+    public StreamObserver<ImportVolumePart> importVolume(StreamObserver<VolumeProgress> observer) {
+        var call = (ServerCallStreamObserver<VolumeProgress>) observer;
+        var parts = new ImportParts(call);
+        var client = new Outbox<>(call);
+        stream(client, () -> transfer(client).importArchive(parts));
+        return parts;
+    }
+
+    @Override
+    public void moveVolume(MoveVolumeRequest request, StreamObserver<VolumeProgress> observer) {
+        var client = new Outbox<>((ServerCallStreamObserver<VolumeProgress>) observer);
+        stream(client, () -> transfer(client).move(request));
+    }
+
+    private VolumeTransfer transfer(Outbox<VolumeProgress> client) {
+        return new VolumeTransfer(publisher, loop, nodes, new ClientProgress(client));
+    }
+
+    private interface Work {
+        void run() throws StatusException, InterruptedException;
+    }
+
+    /** Runs the work on its own thread, because gRPC reports readiness and cancellation only after the method returns. */
+    private void stream(Outbox<?> client, Work work) {
+        if (!streams.tryAcquire()) {
+            client.fail(Status.RESOURCE_EXHAUSTED
+                    .withDescription(
+                            "the cluster is already transferring " + VolumeLimits.STREAMS + " volumes; try again later")
+                    .asException());
+            return;
+        }
+        // The fork keeps the caller but not the call's cancellation, after which a transfer still cleans up.
+        Thread.ofVirtual()
+                .name("volume-transfer")
+                .start(Context.current().fork().wrap(() -> {
+                    try {
+                        Bug.in(() -> run(client, work)).ifPresent(bug -> client.fail(Replies.internal(bug)));
+                    } finally {
+                        streams.release();
+                    }
+                }));
+    }
+
+    private static void run(Outbox<?> client, Work work) {
+        try {
+            work.run();
+            client.complete();
+        } catch (StatusException failure) {
+            client.fail(failure);
+        } catch (InterruptedException _) {
+            client.fail(Status.UNAVAILABLE
+                    .withDescription("the manager is stopping")
+                    .asException());
+        }
+    }
+}

@@ -1,0 +1,264 @@
+package io.stackctl.node.volume.manager;
+
+import io.grpc.Status;
+import io.grpc.StatusException;
+import io.stackctl.cluster.LocalVolume;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.node.control.loop.ControlLoop;
+import io.stackctl.node.control.loop.Publisher;
+import io.stackctl.volume.VolumeOperations;
+import io.stackctl.volume.VolumeReasons;
+import io.stackctl.volume.VolumeUsers;
+import io.stackctl.wire.Pairs;
+import io.stackctl.wire.proto.ExecEndOfInput;
+import io.stackctl.wire.proto.ExecInput;
+import io.stackctl.wire.proto.MoveVolumeRequest;
+import io.stackctl.wire.proto.VolumeCommand;
+import io.stackctl.wire.proto.VolumeDigest;
+import io.stackctl.wire.proto.VolumePeer;
+import io.stackctl.wire.proto.VolumeQuery;
+import io.stackctl.wire.proto.VolumeRead;
+import io.stackctl.wire.proto.VolumeWrite;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/** Writes volumes on a node, from another node or from the client: stop the tasks, copy, verify, swap, commit. */
+record VolumeTransfer(Publisher publisher, ControlLoop loop, VolumeNodes nodes, ClientProgress client) {
+    void move(MoveVolumeRequest request) throws StatusException, InterruptedException {
+        var state = publisher.state();
+        var name = Refusals.validName(request.getName());
+        var lookup = new VolumeLookup(state, nodes, name);
+        var to = lookup.named(request.getTo());
+        if (request.getUseExisting()
+                && request.getFrom().isEmpty()
+                && (lookup.current().contains(to)
+                        || VolumeOperations.waitedForOn(state, name).contains(to))) {
+            keep(name, to);
+            return;
+        }
+        if (request.getUseExisting() && lookup.current().isEmpty()) {
+            useExisting(request, Optional.empty(), to, List.of(name));
+            return;
+        }
+        var from = lookup.require(request.getFrom(), "--from");
+        var source = VolumeReasons.name(state, from);
+        if (!lookup.current().contains(from)) {
+            throw Refusals.refused(
+                    "the copy of volume " + name + " on node " + source + " is not the current one; make it"
+                            + " current with `stackctl volume move --use-existing " + name + " " + source + "`");
+        }
+        if (from.equals(to)) {
+            client.committed("Volume " + name + " is already on node " + source);
+            return;
+        }
+        var volumes = new ArrayList<>(List.of(name));
+        VolumeOperations.group(state, name, from).stream()
+                .map(LocalVolume::name)
+                .filter(other -> !other.equals(name))
+                .forEach(volumes::add);
+        if (volumes.size() > 1) {
+            client.step("Also moving " + String.join(", ", volumes.subList(1, volumes.size()))
+                    + ", which the same tasks mount");
+        }
+        if (request.getUseExisting()) {
+            useExisting(request, Optional.of(from), to, volumes);
+        } else {
+            copy(request, from, to, volumes);
+        }
+    }
+
+    /** The location stays, but the copy there may have replaced one that disappeared. */
+    private void keep(String name, NodeId node) throws StatusException, InterruptedException {
+        var state = publisher.state();
+        var hostname = VolumeReasons.name(state, node);
+        if (VolumeListing.directory(VolumeUsers.of(state), name).isEmpty()) {
+            var query = VolumeQuery.newBuilder().addNames(name).build();
+            var _ = new NodeCopies(state, node, nodes.list(node, query, client)).require(name);
+            nodes.accept(node, name);
+        }
+        client.committed("Volume " + name + " is already on node " + hostname + "; its tasks use that copy as it is");
+    }
+
+    private void useExisting(MoveVolumeRequest request, Optional<NodeId> from, NodeId to, List<String> volumes)
+            throws StatusException, InterruptedException {
+        var target = NodeCopies.query(publisher.state(), nodes, to, volumes, false, client);
+        for (var name : volumes) {
+            var _ = target.require(name);
+            if (target.isIncomplete(name)) {
+                throw Refusals.refused("the copy of volume " + name + " on node " + target.hostname()
+                        + " is left from an interrupted transfer and cannot be used");
+            }
+        }
+        try (var lease = new TransferLease(publisher, loop, client, to, volumes)) {
+            lease.begin(from, target.found().keySet());
+            for (var name : volumes) {
+                nodes.accept(to, name);
+            }
+            lease.commit(
+                    "Switched " + String.join(", ", volumes) + " to the existing copy on node " + target.hostname(),
+                    request.getDetach());
+        }
+    }
+
+    private void copy(MoveVolumeRequest request, NodeId from, NodeId to, List<String> volumes)
+            throws StatusException, InterruptedException {
+        var state = publisher.state();
+        var target = NodeCopies.query(state, nodes, to, volumes, false, client);
+        if (!request.getReplace()) {
+            target.requireNoData("overwrite it with --replace, or switch to it without copying with --use-existing");
+        }
+        var source = NodeCopies.query(state, nodes, from, volumes, true, client);
+        var _ = source.require(request.getName());
+        var writers = new ArrayList<NodeCall>();
+        try (var lease = new TransferLease(publisher, loop, client, to, volumes)) {
+            lease.begin(Optional.of(from), target.occupied());
+            var stopped = NodeCopies.query(state, nodes, from, volumes, false, lease);
+            for (var name : volumes) {
+                if (!stopped.found().containsKey(name) && !target.occupied().contains(name)) {
+                    // Its task was placed but never started, so only the location moves.
+                    continue;
+                }
+                client.step("Copying " + name + " from " + source.hostname() + " to " + target.hostname());
+                var original = source.found().getOrDefault(name, stopped.require(name));
+                var write = VolumeWrite.newBuilder()
+                        .setName(name)
+                        .addAllLabels(original.getLabelsList())
+                        .addAllOptions(original.getOptionsList())
+                        .setReplace(request.getReplace() || target.isIncomplete(name))
+                        .setTree(true);
+                var read = VolumeRead.newBuilder().setName(name).setTree(true);
+                if (nodes.transfersDirectly(from) && nodes.transfersDirectly(to)) {
+                    var token = UUID.randomUUID().toString();
+                    var address = publisher
+                            .state()
+                            .nodes()
+                            .get(to)
+                            .map(node -> node.status().address());
+                    write.setSender(peer(from, token));
+                    read.setReceiver(peer(to, token).setAddress(address.orElse("")));
+                }
+                var writer = nodes.open(to, VolumeCommand.newBuilder().setWrite(write), lease);
+                writers.add(writer);
+                if (write.hasSender()) {
+                    // The target is ready for the source's connection.
+                    var _ = writer.next();
+                }
+                verify(name, send(read, original.getSize(), from, writer, lease), writer);
+            }
+            activate(writers, lease);
+            lease.commit(
+                    "Moved " + String.join(", ", volumes) + " to node " + target.hostname()
+                            + ". The old copy stays until you" + " run: stackctl volume rm --node " + source.hostname()
+                            + " " + String.join(" ", volumes),
+                    request.getDetach());
+        } finally {
+            writers.forEach(NodeCall::close);
+        }
+    }
+
+    private VolumePeer.Builder peer(NodeId node, String token) {
+        return VolumePeer.newBuilder()
+                .setNodeId(node.value())
+                .setHostname(VolumeReasons.name(publisher.state(), node))
+                .setToken(token);
+    }
+
+    /** Runs the read command. If the source cannot reach the target, it returns the data, which is relayed. */
+    private VolumeDigest send(VolumeRead.Builder read, long size, NodeId from, NodeCall writer, Guard guard)
+            throws StatusException, InterruptedException {
+        Guard both = () -> {
+            guard.check();
+            writer.requireRunning();
+        };
+        try (var reader = nodes.open(from, VolumeCommand.newBuilder().setRead(read), both)) {
+            long relayed = 0;
+            var output = reader.next();
+            if (output.hasOutput()) {
+                client.step("Sending " + read.getName() + " through the leader, because "
+                        + (read.hasReceiver()
+                                ? "the nodes cannot connect to each other"
+                                : "a node runs an older version"));
+            }
+            for (; !output.hasDigest(); output = reader.next()) {
+                if (output.hasOutput()) {
+                    writer.send(ExecInput.newBuilder().setInput(output.getOutput()));
+                    relayed += output.getOutput().size();
+                }
+                client.copied(relayed + output.getCopied(), size);
+            }
+            reader.finish();
+            return output.getDigest();
+        }
+    }
+
+    void importArchive(ImportParts parts) throws StatusException, InterruptedException {
+        var start = parts.next(client).getStart();
+        var name = Refusals.validName(start.getName());
+        var state = publisher.state();
+        var to = new VolumeLookup(state, nodes, name)
+                .find(start.getNode(), "--node")
+                .or(() -> state.nodes()
+                        .keys()
+                        .findFirst()
+                        .filter(_ -> state.nodes().size() == 1))
+                .orElseThrow(
+                        () -> Refusals.refused("volume " + name + " does not exist yet; select its node with --node"));
+        var target = NodeCopies.query(state, nodes, to, List.of(name), false, client);
+        if (!start.getReplace()) {
+            target.requireNoData("use --replace to overwrite its data");
+        }
+        var write = VolumeWrite.newBuilder().setName(name).setReplace(start.getReplace() || target.isIncomplete(name));
+        VolumeListing.mounts(VolumeUsers.of(state), name)
+                .findFirst()
+                .ifPresent(mount -> write.addAllLabels(Pairs.toMessages(mount.labels()))
+                        .addAllOptions(Pairs.toMessages(mount.maker().options())));
+        // No task is stopped for a client that has nothing to send yet.
+        var part = parts.next(client);
+        try (var lease = new TransferLease(publisher, loop, client, to, List.of(name))) {
+            lease.begin(Optional.empty(), target.occupied());
+            client.step("Writing " + name + " on " + target.hostname());
+            try (var writer = nodes.open(to, VolumeCommand.newBuilder().setWrite(write), lease)) {
+                long bytes = 0;
+                for (; !part.hasDigest(); part = parts.next(lease)) {
+                    writer.send(ExecInput.newBuilder().setInput(part.getData()));
+                    bytes += part.getData().size();
+                    client.copied(bytes, 0);
+                }
+                verify(name, part.getDigest(), writer);
+                activate(List.of(writer), lease);
+            }
+            lease.commit("Imported " + name + " on node " + target.hostname(), start.getDetach());
+        }
+    }
+
+    private void verify(String name, VolumeDigest sent, NodeCall writer) throws StatusException, InterruptedException {
+        writer.send(ExecInput.newBuilder().setEnd(ExecEndOfInput.getDefaultInstance()));
+        client.step("Verifying " + name);
+        var written = writer.next().getDigest();
+        if (!written.equals(sent)) {
+            throw Status.DATA_LOSS
+                    .withDescription(
+                            "the copy of volume " + name + " differs from the original and was discarded: sent "
+                                    + describe(sent) + "; written " + describe(written))
+                    .asException();
+        }
+    }
+
+    private static String describe(VolumeDigest digest) {
+        return digest.getBytes() + " bytes, checksum " + Integer.toHexString(digest.getCrc32C())
+                + (digest.getTree().isEmpty() ? "" : ", " + digest.getTree());
+    }
+
+    private static void activate(List<NodeCall> writers, TransferLease lease)
+            throws StatusException, InterruptedException {
+        lease.renew();
+        for (var writer : writers) {
+            writer.send(ExecInput.newBuilder().setActivate(true));
+        }
+        for (var writer : writers) {
+            writer.finish();
+        }
+    }
+}

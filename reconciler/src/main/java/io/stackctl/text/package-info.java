@@ -1,0 +1,5 @@
+/** Text forms that several modules share: sizes and image names. */
+@NullMarked
+package io.stackctl.text;
+
+import org.jspecify.annotations.NullMarked;

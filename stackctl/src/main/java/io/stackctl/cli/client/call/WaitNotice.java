@@ -1,0 +1,169 @@
+package io.stackctl.cli.client.call;
+
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.ClientInterceptor;
+import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
+import io.grpc.ForwardingClientCallListener.SimpleForwardingClientCallListener;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.stackctl.cli.client.connection.Limits;
+import io.stackctl.wire.ReaderFormat;
+import io.stackctl.wire.proto.ControlGrpc;
+import io.stackctl.wire.proto.DiagnoseReply;
+import io.stackctl.wire.proto.DiagnoseRequest;
+import io.stackctl.wire.proto.ListNodesRequest;
+import io.stackctl.wire.proto.OtherManagerMessage;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/*
+ * A manager holds a call that needs a quorum for several seconds and then rejects it, and the client retries. So the
+ * wait is timed from the first unanswered call, and the cause comes from the manager's diagnosis, which needs no
+ * quorum.
+ */
+/**
+ * Tells a waiting user that the managers cannot make progress and which of them are not responding. Calls continue in
+ * the meantime.
+ */
+public final class WaitNotice implements ClientInterceptor {
+    private final Channel plain;
+    private final Consumer<String> notices;
+    private Optional<Thread> watch = Optional.empty();
+
+    /** {@code plain} is a channel to the same daemon, without the commands' interceptors. */
+    public WaitNotice(Channel plain, Consumer<String> notices) {
+        this.plain = plain;
+        this.notices = notices;
+    }
+
+    @Override
+    public <Q, R> ClientCall<Q, R> interceptCall(MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
+        var call = next.newCall(method, options);
+        return ControlGrpc.SERVICE_NAME.equals(method.getServiceName()) ? watched(call) : call;
+    }
+
+    private <Q, R> ClientCall<Q, R> watched(ClientCall<Q, R> call) {
+        return new SimpleForwardingClientCall<>(call) {
+            @Override
+            public void start(Listener<R> listener, Metadata headers) {
+                begin();
+                super.start(
+                        new SimpleForwardingClientCallListener<>(listener) {
+                            @Override
+                            public void onHeaders(Metadata responseHeaders) {
+                                end();
+                                super.onHeaders(responseHeaders);
+                            }
+
+                            @Override
+                            public void onClose(Status status, Metadata trailers) {
+                                if (!triedAgain(status)) {
+                                    end();
+                                }
+                                super.onClose(status, trailers);
+                            }
+                        },
+                        headers);
+            }
+        };
+    }
+
+    private static boolean triedAgain(Status status) {
+        return status.getCode() == Status.Code.UNAVAILABLE || status.getCode() == Status.Code.ABORTED;
+    }
+
+    private synchronized void begin() {
+        if (watch.isEmpty()) {
+            // Not a virtual thread, because starting the first virtual thread takes longer than a short command's
+            // call.
+            watch = Optional.of(Thread.ofPlatform().daemon().name("wait-notice").start(this::watch));
+        }
+    }
+
+    private synchronized void end() {
+        watch.ifPresent(Thread::interrupt);
+        watch = Optional.empty();
+    }
+
+    private void watch() {
+        long began = System.nanoTime();
+        try {
+            // Poll less and less often, because the logs of a quiet service may be followed for days.
+            for (var pause = Limits.WAIT_BEFORE_DIAGNOSIS; true; pause = pause.multipliedBy(2)) {
+                TimeUnit.NANOSECONDS.sleep(pause.toNanos());
+                var problem = problem();
+                if (problem.isPresent()) {
+                    TimeUnit.NANOSECONDS.sleep(Limits.WAIT_BEFORE_NOTICE.toNanos() - (System.nanoTime() - began));
+                    notices.accept(problem.get());
+                    return;
+                }
+            }
+        } catch (InterruptedException _) {
+            // The call got its response.
+        }
+    }
+
+    /**
+     * Returns empty if the managers can make progress or their state is unknown. The call is then slow for another
+     * reason.
+     */
+    private Optional<String> problem() {
+        try {
+            return mayDiagnose()
+                    ? problem(control()
+                            .diagnose(DiagnoseRequest.newBuilder().setDepth(1).build()))
+                    : Optional.empty();
+        } catch (StatusRuntimeException silent) {
+            return Optional.empty();
+        }
+    }
+
+    /** Only an admin may. The audit log would record a refusal, although the user attempted nothing. */
+    private boolean mayDiagnose() {
+        try {
+            return !control()
+                    .withInterceptors(new StaleReads(_ -> {}), ReaderFormat.announcer())
+                    .listNodes(
+                            ListNodesRequest.newBuilder().setManagersOnly(true).build())
+                    .hasCallerGrant();
+        } catch (StatusRuntimeException failure) {
+            // A manager that started without a quorum may have no state to list, but can still be diagnosed.
+            return failure.getStatus().getCode() != Status.Code.PERMISSION_DENIED;
+        }
+    }
+
+    private ControlGrpc.ControlBlockingStub control() {
+        return ControlGrpc.newBlockingStub(plain).withDeadlineAfter(Limits.CALL.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    static Optional<String> problem(DiagnoseReply reply) {
+        var silent = reply.getOthersList().stream()
+                .filter(other -> !other.hasReply())
+                .toList();
+        int all = reply.getOthersCount() + 1;
+        boolean majority = (all - silent.size()) * 2 > all;
+        if (majority && (!reply.hasLeader() || !reply.getLeader().isEmpty())) {
+            return Optional.empty();
+        }
+        return Optional.of((majority
+                        ? "waiting: the managers are electing a leader"
+                        : "waiting: the swarm has no quorum, only " + (all - silent.size()) + " of " + all
+                                + " managers are responding")
+                + (silent.isEmpty() ? "" : ". No response from " + named(silent))
+                + ". Still trying");
+    }
+
+    private static String named(List<OtherManagerMessage> silent) {
+        return silent.stream()
+                .map(other -> (other.getHostname().isEmpty() ? other.getNodeId() : other.getHostname()) + " ("
+                        + other.getProblem() + ")")
+                .collect(Collectors.joining(", "));
+    }
+}

@@ -1,0 +1,239 @@
+package io.stackctl.cli.client.connection;
+
+import io.stackctl.cli.client.connection.ClusterException.Reason;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.PushbackInputStream;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.Channels;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/*
+ * gRPC needs a socket, so this class listens on one in a directory that only the user can access. Each connection to it
+ * gets its own ssh process, which runs "stackctl dial-stdio" on the remote host. The first ssh is started up front to
+ * test the connection; the daemon sends first, so reading one byte is enough.
+ */
+/** Connects to a remote daemon through the system's ssh, using its keys, configuration and known hosts. */
+public final class SshConnection implements AutoCloseable {
+    /** The shell's exit code for "command not found". */
+    private static final int NOT_FOUND = 127;
+
+    private final List<String> command;
+    private final Path directory;
+    private final ServerSocketChannel server;
+    private final List<Process> processes = new ArrayList<>();
+    private Optional<Link> first;
+    private boolean closed;
+
+    /** An ssh process and its standard output. */
+    private record Link(Process process, InputStream output) {}
+
+    private SshConnection(List<String> command, Path directory, ServerSocketChannel server) {
+        this.command = command;
+        this.directory = directory;
+        this.server = server;
+        this.first = Optional.empty();
+    }
+
+    /** Returns the ssh command line whose stdin and stdout form the connection to the remote daemon. */
+    public static List<String> command(String program, HostAddress.Ssh host) {
+        var words = new ArrayList<>(List.of(program, "-o", "ConnectTimeout=" + Limits.SSH.toSeconds(), "-T"));
+        host.port().ifPresent(port -> words.addAll(List.of("-p", port.toString())));
+        words.addAll(List.of("--", host.destination(), "stackctl", "dial-stdio"));
+        return words;
+    }
+
+    /**
+     * Opens the first connection.
+     *
+     * @throws ClusterException if ssh fails to connect; its own error output is already on stderr
+     */
+    public static SshConnection open(List<String> command) throws ClusterException, InterruptedException {
+        try {
+            var directory = Files.createTempDirectory("stackctl-ssh");
+            var socket = directory.resolve("socket");
+            // Commands that follow a stream end with Ctrl-C and close nothing. Files are deleted in reverse order of
+            // registration.
+            directory.toFile().deleteOnExit();
+            socket.toFile().deleteOnExit();
+            var server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
+            server.bind(UnixDomainSocketAddress.of(socket));
+            var connection = new SshConnection(command, directory, server);
+            try {
+                connection.first = Optional.of(connection.begin());
+            } catch (ClusterException | InterruptedException | IOException failed) {
+                connection.close();
+                throw failed;
+            }
+            Thread.ofVirtual().name("ssh-connections").start(connection::accept);
+            return connection;
+        } catch (IOException failure) {
+            throw new ClusterException(Reason.UNREACHABLE, "cannot use ssh: " + failure.getMessage());
+        }
+    }
+
+    /** The socket to which gRPC connects. */
+    public HostAddress.Unix socket() {
+        return new HostAddress.Unix(directory.resolve("socket"));
+    }
+
+    private Link begin() throws ClusterException, IOException, InterruptedException {
+        var process = new ProcessBuilder(command)
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
+        synchronized (this) {
+            processes.add(process);
+        }
+        try {
+            return awaitFirstByte(process);
+        } catch (ClusterException | IOException | InterruptedException failed) {
+            end(process);
+            throw failed;
+        }
+    }
+
+    private Link awaitFirstByte(Process process) throws ClusterException, IOException, InterruptedException {
+        var output = new PushbackInputStream(process.getInputStream());
+        var received = new CompletableFuture<Integer>();
+        Thread.ofVirtual().name("ssh-first-byte").start(() -> {
+            try {
+                received.complete(output.read());
+            } catch (IOException broken) {
+                received.complete(-1);
+            }
+        });
+        int firstByte = await(received, process);
+        if (firstByte < 0) {
+            process.waitFor(1, TimeUnit.SECONDS);
+            if (!process.isAlive() && process.exitValue() == NOT_FOUND) {
+                throw new ClusterException(
+                        Reason.UNREACHABLE,
+                        "ssh connected, but stackctl was not found on the remote host: non-interactive ssh commands "
+                                + "read no shell profile and have a minimal PATH. Link stackctl into that PATH, for example: ln "
+                                + "-s /path/to/stackctl /usr/local/bin/stackctl");
+            }
+            throw new ClusterException(
+                    Reason.UNREACHABLE,
+                    String.join(" ", command) + " did not reach a daemon"
+                            + (process.isAlive() ? "" : ": it exited with code " + process.exitValue()));
+        }
+        output.unread(firstByte);
+        return new Link(process, output);
+    }
+
+    private static int await(CompletableFuture<Integer> received, Process process)
+            throws ClusterException, InterruptedException {
+        try {
+            // The user may first have to answer ssh's prompts.
+            return received.get(Limits.SSH_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (TimeoutException late) {
+            process.destroy();
+            throw new ClusterException(
+                    Reason.UNREACHABLE,
+                    "no response from the daemon over ssh within " + Limits.SSH_TIMEOUT.toSeconds() + " s");
+        } catch (ExecutionException impossible) {
+            throw new IllegalStateException("unexpected failure while reading the first byte from ssh", impossible);
+        }
+    }
+
+    private void accept() {
+        try {
+            while (true) {
+                var dialled = server.accept();
+                Thread.ofVirtual().name("ssh-connection").start(() -> join(dialled));
+            }
+        } catch (IOException _) {
+            // The client was closed.
+        }
+    }
+
+    private synchronized Optional<Link> takeFirst() {
+        var taken = first;
+        first = Optional.empty();
+        return taken;
+    }
+
+    /** Copies bytes in both directions until either side closes. */
+    private void join(SocketChannel dialled) {
+        try (dialled) {
+            var taken = takeFirst();
+            carry(dialled, taken.isPresent() ? taken.get() : begin());
+        } catch (IOException | ClusterException broken) {
+            // gRPC notices the lost connection and either reconnects or reports it.
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void carry(SocketChannel dialled, Link link) throws IOException, InterruptedException {
+        try {
+            var up = Thread.ofVirtual().name("ssh-up").start(() -> {
+                copy(Channels.newInputStream(dialled), link.process.getOutputStream());
+                link.process.destroy();
+            });
+            copy(link.output, Channels.newOutputStream(dialled));
+            link.process.destroy();
+            dialled.close();
+            up.join();
+        } finally {
+            end(link.process);
+        }
+    }
+
+    private void end(Process process) {
+        process.destroy();
+        synchronized (this) {
+            processes.remove(process);
+        }
+    }
+
+    /** Returns the number of ssh processes that are not known to have exited. */
+    synchronized int running() {
+        return processes.size();
+    }
+
+    /** Copies until either stream closes. */
+    private static void copy(InputStream from, OutputStream to) {
+        var bytes = new byte[Limits.COPY_BYTES];
+        try (to) {
+            for (int count = from.read(bytes); count >= 0; count = from.read(bytes)) {
+                to.write(bytes, 0, count);
+                to.flush();
+            }
+        } catch (IOException _) {
+            // One side closed the connection, which ends the copy.
+        }
+    }
+
+    @Override
+    public void close() {
+        List<Process> running;
+        synchronized (this) {
+            if (closed) {
+                return;
+            }
+            closed = true;
+            running = List.copyOf(processes);
+        }
+        running.forEach(Process::destroy);
+        try {
+            server.close();
+            Files.deleteIfExists(directory.resolve("socket"));
+            Files.deleteIfExists(directory);
+        } catch (IOException _) {
+            // The system eventually cleans up its temporary directory.
+        }
+    }
+}

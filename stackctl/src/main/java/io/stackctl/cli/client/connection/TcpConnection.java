@@ -1,0 +1,94 @@
+package io.stackctl.cli.client.connection;
+
+import io.grpc.ManagedChannel;
+import io.grpc.netty.GrpcSslContexts;
+import io.grpc.netty.NettyChannelBuilder;
+import io.netty.channel.ChannelOption;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslProvider;
+import io.stackctl.cli.client.connection.ClusterException.Reason;
+import io.stackctl.wire.MetadataLimit;
+import io.stackctl.wire.ReaderFormat;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLException;
+
+/** Connects to a manager with mutual TLS 1.3, on the port that nodes use among themselves. */
+public final class TcpConnection {
+    /**
+     * The name that every manager's certificate has in addition to its own. {@link ManagerTrust} does the real
+     * verification.
+     */
+    private static final String ANY_MANAGER = "swarm-manager";
+
+    private TcpConnection() {}
+
+    /**
+     * Checks with a plain socket that something is listening, which gives a more precise error than gRPC.
+     *
+     * @throws ClusterException with troubleshooting hints, if nothing is listening
+     */
+    public static void probe(HostAddress.Tcp host) throws ClusterException {
+        try (var socket = new Socket()) {
+            socket.connect(new InetSocketAddress(host.host(), host.port()), (int) Limits.TCP_CONNECT.toMillis());
+        } catch (IOException failure) {
+            throw new ClusterException(Reason.UNREACHABLE, "cannot connect to " + host + ": " + explain(failure));
+        }
+    }
+
+    private static String explain(IOException failure) {
+        return switch (failure) {
+            case UnknownHostException _ -> "no such host";
+            case SocketTimeoutException _ ->
+                "no response within " + Limits.TCP_CONNECT.toSeconds()
+                        + " s. Check that the host is up and that no firewall blocks the port";
+            default -> {
+                String reason = String.valueOf(failure.getMessage());
+                yield reason.toLowerCase(Locale.ROOT).contains("refused")
+                        ? "connection refused. Check that the node is a manager, that its daemon is running, and that "
+                                + "the port is correct (default: 2377)"
+                        : reason;
+            }
+        };
+    }
+
+    public static ManagedChannel open(HostAddress.Tcp host, ClientCertificate own, ConnectionThread thread) {
+        return open(
+                host,
+                SslContextBuilder.forClient()
+                        .keyManager(own.key(), own.chain())
+                        .trustManager(new ManagerTrust(host, own.cluster(), own.roots())),
+                thread);
+    }
+
+    /** {@code identities} determines which servers are trusted, and which certificate is presented, if any. */
+    public static ManagedChannel open(HostAddress.Tcp host, SslContextBuilder identities, ConnectionThread thread) {
+        UnixConnection.silence();
+        try {
+            var tls = GrpcSslContexts.configure(identities, SslProvider.JDK)
+                    .protocols("TLSv1.3")
+                    .build();
+            return NettyChannelBuilder.forAddress(host.host(), host.port())
+                    .channelType(Transport.tcpChannel())
+                    .eventLoopGroup(thread.group())
+                    .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) Limits.TCP_CONNECT.toMillis())
+                    .keepAliveTime(Limits.KEEP_ALIVE.toSeconds(), TimeUnit.SECONDS)
+                    .keepAliveTimeout(Limits.KEEP_ALIVE_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+                    // Connect directly, as nodes do, ignoring the host's proxy settings.
+                    .proxyDetector(_ -> null)
+                    .sslContext(tls)
+                    .overrideAuthority(ANY_MANAGER)
+                    .maxInboundMessageSize(Limits.RESPONSE_BYTES)
+                    .maxInboundMetadataSize(MetadataLimit.BYTES)
+                    .intercept(MetadataLimit.announcer(), ReaderFormat.announcer())
+                    .build();
+        } catch (SSLException e) {
+            throw new IllegalStateException("cannot set up TLS", e);
+        }
+    }
+}

@@ -1,0 +1,159 @@
+package io.stackctl.cli.client.local;
+
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.ClientInterceptor;
+import io.grpc.ClientInterceptors;
+import io.grpc.ManagedChannel;
+import io.grpc.MethodDescriptor;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/**
+ * A channel to the daemon's Unix socket that opens a connection per call. Client-streaming calls, and the later calls
+ * of a command that makes many, use a regular gRPC channel that is created on first use.
+ */
+public final class LocalChannel extends ManagedChannel {
+    /**
+     * The number of calls after which the regular channel takes over. A connection costs the daemon several times as
+     * much as a call, and this many connections cost as much as starting that channel.
+     */
+    static final int OWN_CALLS = 100;
+
+    final Path socket;
+    final int responseBytes;
+    final int metadataBytes;
+
+    private final Channel own;
+    private final Supplier<ManagedChannel> others;
+    private final Set<LocalCall<?, ?>> streams = new HashSet<>();
+    private Optional<ManagedChannel> opened = Optional.empty();
+    private int ownCalls;
+    private boolean closed;
+
+    /**
+     * @param responseBytes the maximum size of a response message
+     * @param metadataBytes the maximum size of the response metadata
+     * @param others creates the channel for client-streaming calls
+     * @param interceptors the interceptors for all other calls; {@code others} has its own
+     */
+    public LocalChannel(
+            Path socket,
+            int responseBytes,
+            int metadataBytes,
+            Supplier<ManagedChannel> others,
+            ClientInterceptor... interceptors) {
+        this.socket = socket;
+        this.responseBytes = responseBytes;
+        this.metadataBytes = metadataBytes;
+        this.others = others;
+        var calls = new Channel() {
+            @Override
+            public <Q, R> ClientCall<Q, R> newCall(MethodDescriptor<Q, R> method, CallOptions options) {
+                return new LocalCall<>(LocalChannel.this, method, options);
+            }
+
+            @Override
+            public String authority() {
+                return HeaderBlock.AUTHORITY;
+            }
+        };
+        this.own = ClientInterceptors.intercept(calls, interceptors);
+    }
+
+    @Override
+    public <Q, R> ClientCall<Q, R> newCall(MethodDescriptor<Q, R> method, CallOptions options) {
+        synchronized (this) {
+            if (closed || !method.getType().clientSendsOneMessage()) {
+                return others().newCall(method, options);
+            }
+            if (ownCalls == OWN_CALLS) {
+                // Reconnect to a restarted daemon as quickly as a new connection would.
+                others().resetConnectBackoff();
+                return others().newCall(method, options);
+            }
+            ownCalls++;
+        }
+        return own.newCall(method, options);
+    }
+
+    private ManagedChannel others() {
+        var channel = opened.orElseGet(others);
+        if (opened.isEmpty() && closed) {
+            channel.shutdownNow();
+        }
+        opened = Optional.of(channel);
+        return channel;
+    }
+
+    /** Registers a streaming call, which is cancelled when the channel is closed. */
+    synchronized void begins(LocalCall<?, ?> stream) {
+        streams.add(stream);
+        if (closed) {
+            end(stream);
+        }
+    }
+
+    synchronized void ended(LocalCall<?, ?> stream) {
+        streams.remove(stream);
+        notifyAll();
+    }
+
+    private static void end(LocalCall<?, ?> stream) {
+        stream.cancel("the connection to the daemon is closed", null);
+    }
+
+    @Override
+    public String authority() {
+        return HeaderBlock.AUTHORITY;
+    }
+
+    @Override
+    public synchronized ManagedChannel shutdown() {
+        closed = true;
+        opened.ifPresent(ManagedChannel::shutdown);
+        return this;
+    }
+
+    @Override
+    public synchronized ManagedChannel shutdownNow() {
+        closed = true;
+        List.copyOf(streams).forEach(LocalChannel::end);
+        opened.ifPresent(ManagedChannel::shutdownNow);
+        return this;
+    }
+
+    @Override
+    public synchronized boolean isShutdown() {
+        return closed;
+    }
+
+    @Override
+    public synchronized boolean isTerminated() {
+        return closed
+                && streams.isEmpty()
+                && opened.map(ManagedChannel::isTerminated).orElse(true);
+    }
+
+    @Override
+    public boolean awaitTermination(long timeout, TimeUnit unit) throws InterruptedException {
+        long end = System.nanoTime() + unit.toNanos(timeout);
+        Optional<ManagedChannel> channel;
+        synchronized (this) {
+            for (long left = end - System.nanoTime(); !streams.isEmpty(); left = end - System.nanoTime()) {
+                if (left <= 0) {
+                    return false;
+                }
+                TimeUnit.NANOSECONDS.timedWait(this, left);
+            }
+            channel = opened;
+        }
+        return channel.isEmpty() || channel.get().awaitTermination(end - System.nanoTime(), TimeUnit.NANOSECONDS);
+    }
+}

@@ -1,0 +1,87 @@
+package io.stackctl.cli.client.state;
+
+import io.stackctl.cluster.Quarantine;
+import io.stackctl.wire.DecodeException;
+import io.stackctl.wire.QuarantineCodec;
+import io.stackctl.wire.proto.DiagnoseReply;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * One manager's view of the other managers.
+ *
+ * @param node the manager's node ID
+ * @param now the time on its clock
+ * @param revision the revision of its copy of the cluster state
+ * @param clocks the nodes' clocks, sampled when their sessions with this manager began
+ * @param safeMode whether its daemon runs in safe mode
+ * @param violations the settings of running services that the deploy role would be refused now
+ */
+public record Diagnosis(
+        String node,
+        Instant now,
+        long revision,
+        List<Other> others,
+        List<Clock> clocks,
+        List<Quarantine> quarantines,
+        boolean safeMode,
+        List<String> violations) {
+
+    /** Creates the diagnosis of a manager that has no quarantines and is not in safe mode. */
+    public Diagnosis(String node, Instant now, long revision, List<Other> others, List<Clock> clocks) {
+        this(node, now, revision, others, clocks, List.of(), false, List.of());
+    }
+
+    public Diagnosis {
+        others = List.copyOf(others);
+        clocks = List.copyOf(clocks);
+        quarantines = List.copyOf(quarantines);
+        violations = List.copyOf(violations);
+    }
+
+    /**
+     * The result of querying another manager.
+     *
+     * @param problem why it did not respond; empty if it did
+     * @param requestedAt the time on the querying manager's clock, as is {@code respondedAt}
+     */
+    public record Other(
+            String node, String problem, Instant requestedAt, Instant respondedAt, Optional<Diagnosis> reply) {}
+
+    /** The readings of a manager's and a node's clock at the same moment. */
+    public record Clock(String node, Instant manager, Instant there) {}
+
+    public static Diagnosis of(DiagnoseReply reply) throws DecodeException {
+        var others = new ArrayList<Other>();
+        for (var other : reply.getOthersList()) {
+            others.add(new Other(
+                    other.getNodeId(),
+                    other.getProblem(),
+                    instant(other.getRequestedAt()),
+                    instant(other.getRespondedAt()),
+                    other.hasReply() ? Optional.of(of(other.getReply())) : Optional.empty()));
+        }
+        var quarantines = new ArrayList<Quarantine>();
+        for (var quarantine : reply.getQuarantinesList()) {
+            quarantines.add(QuarantineCodec.fromMessage(quarantine));
+        }
+        return new Diagnosis(
+                reply.getNodeId(),
+                instant(reply.getNow()),
+                reply.getRevision(),
+                others,
+                reply.getClocksList().stream()
+                        .map(clock ->
+                                new Clock(clock.getNodeId(), instant(clock.getManager()), instant(clock.getNode())))
+                        .toList(),
+                quarantines,
+                reply.getSafeMode(),
+                reply.getViolationsList());
+    }
+
+    private static Instant instant(long nanos) {
+        return Instant.EPOCH.plusNanos(nanos);
+    }
+}

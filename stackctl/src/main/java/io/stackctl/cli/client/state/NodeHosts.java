@@ -1,0 +1,50 @@
+package io.stackctl.cli.client.state;
+
+import io.stackctl.spec.Subnet;
+import io.stackctl.wire.proto.ProbeHostsReply;
+import io.stackctl.wire.proto.ProbedHostMessage;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The results of the nodes' checks of their hosts.
+ *
+ * @param hosts the hosts that responded
+ * @param dataPathRange the range of the node-to-node addresses; empty until they are allocated
+ */
+public record NodeHosts(List<Host> hosts, Optional<Subnet> dataPathRange) {
+    /**
+     * The results for one host.
+     *
+     * @param taken the published ports that other programs are using, one line each
+     * @param dropping other programs' firewall chains that may drop DNS or tunnel traffic, one line each
+     * @param acceptRule the rule that those chains lack, in nft syntax
+     * @param closeWait the kernel's conntrack timeout for half-closed connections; empty if the daemon sets the timeout
+     *     itself
+     * @param connectionsRefused why the kernel denies the daemon access to conntrack
+     */
+    public record Host(
+            String name,
+            List<String> taken,
+            List<String> dropping,
+            String acceptRule,
+            Optional<Duration> closeWait,
+            Optional<String> connectionsRefused) {}
+
+    public static NodeHosts of(ProbeHostsReply reply) {
+        return new NodeHosts(
+                reply.getHostsList().stream().map(NodeHosts::host).toList(), Subnet.parse(reply.getDataPathRange()));
+    }
+
+    private static Host host(ProbedHostMessage host) {
+        var firewall = host.getFirewall();
+        return new Host(
+                host.getHostname(),
+                List.copyOf(host.getTakenList()),
+                List.copyOf(firewall.getDroppingList()),
+                firewall.getAcceptRule(),
+                Optional.of(Duration.ofSeconds(firewall.getCloseWaitSeconds())).filter(Duration::isPositive),
+                Optional.of(firewall.getConnectionsRefused()).filter(text -> !text.isEmpty()));
+    }
+}

@@ -1,0 +1,69 @@
+package io.stackctl.cli.client.state;
+
+import io.stackctl.cluster.Quarantine;
+import io.stackctl.cluster.Service;
+import io.stackctl.cluster.Task;
+import io.stackctl.spec.Immutable;
+import io.stackctl.spec.ServiceSpec;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/**
+ * A service as a manager reports it.
+ *
+ * @param spec the current spec
+ * @param tasks all retained tasks, unordered
+ * @param stackName the owning stack; empty for a standalone service
+ * @param previous the previous spec, if the full service was requested and the manager still has that spec
+ * @param addresses its virtual IPs by network ID, such as {@code 10.0.1.5/24}
+ * @param quarantine its stack's quarantine, or its own if it is a standalone service
+ */
+public record ServiceState(
+        Service service,
+        ServiceSpec spec,
+        List<Task> tasks,
+        Optional<String> stackName,
+        Optional<ServiceSpec> previous,
+        SortedMap<String, String> addresses,
+        Optional<Quarantine> quarantine) {
+    public ServiceState {
+        tasks = List.copyOf(tasks);
+        addresses = Immutable.sorted((Map<String, String>) addresses);
+    }
+
+    public ServiceState(
+            Service service,
+            ServiceSpec spec,
+            List<Task> tasks,
+            Optional<String> stackName,
+            Optional<ServiceSpec> previous) {
+        this(service, spec, tasks, stackName, previous, Immutable.emptyMap(), Optional.empty());
+    }
+
+    /** Returns the distinct quarantines that apply to these services. */
+    public static List<Quarantine> quarantines(List<ServiceState> services) {
+        return services.stream()
+                .flatMap(service -> service.quarantine().stream())
+                .distinct()
+                .toList();
+    }
+
+    public ServiceState(Service service, ServiceSpec spec, List<Task> tasks, Optional<String> stackName) {
+        this(service, spec, tasks, stackName, Optional.empty());
+    }
+
+    public String name() {
+        return service.name();
+    }
+
+    /** Returns the name within the stack, such as {@code web} for {@code demo_web}. */
+    public String shortName() {
+        return stackName
+                .map(stack -> stack + "_")
+                .filter(name()::startsWith)
+                .map(prefix -> name().substring(prefix.length()))
+                .orElse(name());
+    }
+}

@@ -1,0 +1,30 @@
+package io.stackctl.cli.client.state;
+
+import io.stackctl.cluster.Node;
+import io.stackctl.cluster.Revision;
+import io.stackctl.view.StackPhase;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The status of a whole stack at one cluster revision.
+ *
+ * @param stackRevision the stack's revision number; 0 if the stack does not exist
+ * @param at the time on the leader's clock
+ * @param whyBack why the stack was rolled back automatically
+ */
+public record StackStatus(
+        Revision revision,
+        String name,
+        StackPhase phase,
+        long stackRevision,
+        List<ServiceState> services,
+        List<Node> nodes,
+        Instant at,
+        Optional<String> whyBack) {
+    public StackStatus {
+        services = List.copyOf(services);
+        nodes = List.copyOf(nodes);
+    }
+}

@@ -1,0 +1,51 @@
+package io.stackctl.cli.client.state;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A named volume and its copies on the nodes.
+ *
+ * @param stack the stack that owns it; empty for none
+ * @param services the services that mount it
+ */
+public record VolumeState(String name, String stack, List<String> services, List<Copy> copies) {
+    public VolumeState {
+        services = List.copyOf(services);
+        copies = List.copyOf(copies);
+    }
+
+    /**
+     * The volume on one node.
+     *
+     * @param status current, old, incomplete, moving, receiving or untracked
+     * @param found empty if the node did not respond or does not have the volume
+     */
+    public record Copy(String nodeId, String hostname, String status, boolean responded, Optional<Details> found) {
+        public boolean isCurrent() {
+            return status.equals("current") || status.equals("moving");
+        }
+
+        public Optional<Long> size() {
+            return found.flatMap(Details::size);
+        }
+
+        public Map<String, String> labels() {
+            return found.map(Details::labels).orElse(Map.of());
+        }
+
+        public String driver() {
+            return found.map(Details::driver).orElse("local");
+        }
+    }
+
+    /** What the node's engine reports. {@code size} is in bytes on disk, and empty if it was not measured. */
+    public record Details(
+            String driver,
+            String mountpoint,
+            String createdAt,
+            Map<String, String> labels,
+            Map<String, String> options,
+            Optional<Long> size) {}
+}

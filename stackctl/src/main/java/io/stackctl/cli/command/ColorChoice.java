@@ -1,8 +1,0 @@
-package io.stackctl.cli.command;
-
-/** When to color the output. */
-public enum ColorChoice {
-    AUTO,
-    ALWAYS,
-    NEVER
-}

@@ -1,9 +1,0 @@
-package io.stackctl.cli.command;
-
-import picocli.CommandLine.Option;
-
-/** The {@code --help} option of every command. */
-public final class HelpOption {
-    @Option(names = "--help", usageHelp = true, description = "Show this help")
-    boolean requested;
-}

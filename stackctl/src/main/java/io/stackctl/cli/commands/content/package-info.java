@@ -1,0 +1,5 @@
+/** Commands for secrets and configs. */
+@NullMarked
+package io.stackctl.cli.commands.content;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,33 @@
+package io.stackctl.cli.commands.context;
+
+import io.stackctl.cli.client.connection.ClientCertificate;
+import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.client.connection.HostAddress;
+import io.stackctl.cli.framework.NamedContexts;
+import io.stackctl.cli.listing.ContextRows;
+import java.util.Optional;
+
+/** Reads the client certificates stored in contexts. */
+public final class Certificates {
+    private Certificates() {}
+
+    /** Returns empty if there is no certificate or it cannot be read. */
+    static Optional<ClientCertificate> of(HostAddress.Tcp host) {
+        try {
+            return host.certificate().isPresent()
+                    ? Optional.of(ClientCertificate.read(host.certificate().get()))
+                    : Optional.empty();
+        } catch (ClusterException damaged) {
+            return Optional.empty();
+        }
+    }
+
+    static ContextRows.Shown shown(NamedContexts.NamedContext named, String current) {
+        return new ContextRows.Shown(
+                named.name(),
+                named.description(),
+                named.host().toString(),
+                named.name().equals(current),
+                named.host() instanceof HostAddress.Tcp tcp ? of(tcp) : Optional.empty());
+    }
+}

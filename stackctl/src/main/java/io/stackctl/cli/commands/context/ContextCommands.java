@@ -1,0 +1,20 @@
+package io.stackctl.cli.commands.context;
+
+import static io.stackctl.cli.framework.Branch.leaf;
+
+import io.stackctl.cli.framework.Branch;
+import java.util.List;
+
+/** The commands that manage contexts (named cluster connections). */
+public final class ContextCommands {
+    public static final List<Branch> ALL = List.of(
+            leaf(CreateContextCommand::new, "create"),
+            leaf(InspectContextsCommand::new, "inspect"),
+            leaf(ListContextsCommand::new, "ls", "list"),
+            leaf(RemoveContextsCommand::new, "rm", "remove"),
+            leaf(ShowContextCommand::new, "show"),
+            leaf(UpdateContextCommand::new, "update"),
+            leaf(UseContextCommand::new, "use"));
+
+    private ContextCommands() {}
+}

@@ -1,0 +1,86 @@
+package io.stackctl.cli.commands.context;
+
+import io.stackctl.cli.client.CertificateClient;
+import io.stackctl.cli.client.connection.ClientCertificate;
+import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.client.connection.HostAddress;
+import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.CommandException;
+import io.stackctl.cli.framework.NamedContexts.NamedContext;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Renews a context's client certificate, authenticating with the current one, which must still be valid. */
+public final class ContextRenewal {
+    private final CommandContext context;
+
+    public ContextRenewal(CommandContext context) {
+        this.context = context;
+    }
+
+    /** Revokes the old certificate once the new one is saved. {@code after} is the updated context. */
+    void run(NamedContext before, NamedContext after, Duration life)
+            throws CommandException, ClusterException, InterruptedException {
+        if (!(before.host() instanceof HostAddress.Tcp tcp) || tcp.certificate().isEmpty()) {
+            throw CommandException.error("context \"" + before.name() + "\" has no client certificate to renew");
+        }
+        var old = ClientCertificate.read(tcp.certificate().get());
+        replace(before, after, life);
+        try (var client = context.connector().connect(context.contexts().host(before.name()))) {
+            for (var removed : client.certificates().revoke(List.of(old.id()))) {
+                removed.error().ifPresent(context::printNotice);
+            }
+        }
+    }
+
+    private void replace(NamedContext before, NamedContext after, Duration life)
+            throws CommandException, ClusterException, InterruptedException {
+        var created = ContextCertificate.requestCertificate(context, before.host(), before.name(), life);
+        context.contexts().replace(after, Optional.of(created));
+    }
+
+    /** A context and the certificate to request for it. */
+    public record PendingRenewal(NamedContext named, CertificateClient.CertificateRequest request) {}
+
+    /**
+     * Prepares a replacement for the active context's certificate, which a root CA rotation will invalidate. The
+     * replacement expires at the same time. Empty if the CLI uses no certificate, or one that does not belong to a
+     * context.
+     */
+    public Optional<PendingRenewal> outliving() throws CommandException, ClusterException {
+        var name = context.globals().certificate.isEmpty() ? context.named() : Optional.<String>empty();
+        if (name.isEmpty()) {
+            return Optional.empty();
+        }
+        var named = context.contexts().find(name.get());
+        if (!(named.host() instanceof HostAddress.Tcp tcp) || tcp.certificate().isEmpty()) {
+            return Optional.empty();
+        }
+        var until = ClientCertificate.read(tcp.certificate().get()).expires();
+        var life = Duration.between(context.clock().instant(), until);
+        return Optional.of(new PendingRenewal(named, ContextCertificate.request(context, named.name(), life)));
+    }
+
+    /**
+     * Saves the certificate issued with the rotation. If the daemon is too old to issue one that way, requests it
+     * separately, and returns false if that is too late.
+     */
+    public boolean outlive(PendingRenewal context, Optional<CertificateClient.Issued> issued)
+            throws CommandException, InterruptedException {
+        var named = context.named();
+        try {
+            if (issued.isEmpty()) {
+                replace(named, named, context.request().life());
+                return true;
+            }
+            this.context.contexts().replace(named, Optional.of(issued.get().text()));
+            this.context.printNotice(ContextCertificate.summary(issued.get().client()));
+            return true;
+        } catch (ClusterException failure) {
+            this.context.printNotice("the client certificate of context " + named.name()
+                    + " becomes invalid with the rotation and could not be replaced: " + failure.getMessage());
+            return false;
+        }
+    }
+}

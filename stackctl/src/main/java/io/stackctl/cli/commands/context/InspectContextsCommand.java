@@ -1,0 +1,58 @@
+package io.stackctl.cli.commands.context;
+
+import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.ExitCode;
+import io.stackctl.cli.framework.InspectOptions;
+import io.stackctl.cli.framework.NamedContexts;
+import io.stackctl.cli.listing.ContextRows;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code stackctl context inspect}. */
+@Command(
+        description = "Display detailed information on one or more contexts",
+        footerHeading = "%nExamples:%n",
+        footer = {"  stackctl context inspect", "  stackctl context inspect --format '{{.Endpoint}}' production"})
+public final class InspectContextsCommand implements Callable<Integer> {
+    private final CommandContext context;
+
+    @Parameters(arity = "0..*", paramLabel = "CONTEXT", description = "Context names (default: the current context)")
+    private List<String> names = new ArrayList<>();
+
+    @Mixin
+    private final InspectOptions options = new InspectOptions();
+
+    public InspectContextsCommand(CommandContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public Integer call() throws Exception {
+        options.check();
+        var current = ShowContextCommand.shown(context);
+        var wanted = names.isEmpty() ? List.of(current) : names;
+        var found = new ArrayList<NamedContexts.NamedContext>();
+        for (var name : wanted) {
+            found.add(context.contexts().find(name));
+        }
+        context.print(options.print(
+                found,
+                named -> ContextRows.inspected(
+                        Certificates.shown(named, current), context.clock().instant()),
+                named -> pretty(named, current)));
+        return ExitCode.SUCCESS.number();
+    }
+
+    private static String pretty(NamedContexts.NamedContext named, String current) {
+        var certificate = Certificates.shown(named, current).certificate();
+        return "Name: " + named.name() + "\nDescription: " + named.description() + "\nEndpoint: " + named.host() + "\n"
+                + certificate
+                        .map(own -> "Client certificate: " + own.id() + "\n Swarm: " + own.cluster() + "\n Expires: "
+                                + own.expires() + "\n")
+                        .orElse("");
+    }
+}

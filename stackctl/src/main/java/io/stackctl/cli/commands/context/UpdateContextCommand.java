@@ -1,0 +1,80 @@
+package io.stackctl.cli.commands.context;
+
+import io.stackctl.cli.client.connection.HostAddress;
+import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.CommandException;
+import io.stackctl.cli.framework.ExitCode;
+import io.stackctl.cli.framework.GlobalOptions;
+import io.stackctl.cli.framework.NamedContexts;
+import io.stackctl.cli.framework.NamedContexts.NamedContext;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code stackctl context update}. */
+@Command(
+        description = "Update a context's host, description or client certificate",
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  stackctl context update production --renew",
+            "  stackctl context update production --certificate-from ssh://root@manager1",
+            "  stackctl context update production --host tcp://manager2:2377",
+            "",
+            "--renew authenticates with the current certificate, which must still be valid, obtains a new "
+                    + "one, and revokes the old one."
+        })
+public final class UpdateContextCommand implements Callable<Integer> {
+    private final CommandContext context;
+
+    @Parameters(paramLabel = "CONTEXT", description = "Name of the context")
+    private String name = "";
+
+    @Option(names = "--description", paramLabel = "TEXT", description = "Description of the context")
+    private Optional<String> description = Optional.empty();
+
+    @Option(names = "--renew", description = "Request a new client certificate from the context's manager")
+    private boolean renew;
+
+    @Mixin
+    private final ContextCertificate certificate = new ContextCertificate();
+
+    public UpdateContextCommand(CommandContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public Integer call() throws Exception {
+        NamedContexts.check(name);
+        var contexts = context.contexts();
+        var before = contexts.find(name);
+        var given = context.globals().host;
+        var host = given.isEmpty() ? before.host() : GlobalOptions.parsed(given);
+        certificate.check(context, Optional.of(host));
+        if (renew
+                && (certificate.isRequested() || !context.globals().certificate.isEmpty())) {
+            throw CommandException.error("--renew cannot be combined with --certificate or --certificate-from");
+        }
+        var after = new NamedContext(name, description.orElse(before.description()), host);
+        if (renew) {
+            new ContextRenewal(context).run(before, after, certificate.life());
+        } else {
+            var text = certificate.text(context, name);
+            if (host instanceof HostAddress.Tcp && text.isEmpty() && !hasCertificate(before)) {
+                throw CommandException.error(
+                        "a tcp:// host needs a client certificate: request one from a manager with --certificate-from "
+                                + "ssh://[USER@]HOST, or use an existing one with --certificate FILE");
+            }
+            contexts.replace(after, text);
+        }
+        context.printLine(name);
+        context.printNotice("Successfully updated context \"" + name + "\"");
+        return ExitCode.SUCCESS.number();
+    }
+
+    private static boolean hasCertificate(NamedContext named) {
+        return named.host() instanceof HostAddress.Tcp tcp && tcp.certificate().isPresent();
+    }
+}

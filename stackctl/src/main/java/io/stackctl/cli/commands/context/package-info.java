@@ -1,0 +1,5 @@
+/** Commands for contexts: named cluster connections and their client certificates. */
+@NullMarked
+package io.stackctl.cli.commands.context;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,97 @@
+package io.stackctl.cli.commands.dashboard;
+
+import io.stackctl.cli.client.Responses;
+import io.stackctl.cli.client.state.ServiceState;
+import io.stackctl.cli.listing.OutOfSyncNodes;
+import io.stackctl.cli.output.NaturalOrder;
+import io.stackctl.cluster.Grant;
+import io.stackctl.cluster.Lag;
+import io.stackctl.cluster.Node;
+import io.stackctl.cluster.Stack;
+import io.stackctl.inspect.Fields;
+import io.stackctl.template.Json;
+import io.stackctl.template.Value;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+
+/** Builds the JSON snapshot of the cluster that the page renders. */
+final class ClusterSnapshot {
+    private ClusterSnapshot() {}
+
+    /** {@code members} tells which node is the leader and which managers do not respond to it. */
+    static String json(
+            Responses.Tasks found, List<Stack> stacks, Responses.Nodes members, ProblemStarts starts, Instant now) {
+        starts.nextSnapshot();
+        var tasks = new TaskFields(found, now);
+        var services = new ServiceFields(found.nodes(), tasks, starts, now);
+        var stacksByName = new HashMap<String, Stack>();
+        stacks.forEach(stack -> stacksByName.put(stack.name(), stack));
+        return Json.compact(new Fields()
+                .put(
+                        "nodes",
+                        JsonValues.list(found.nodes().stream()
+                                .map(node -> node(node, tasks, members)
+                                        .put("since", JsonValues.time(since(node, members, starts, now))))))
+                // A client sees only the stacks that its role covers, so the role alone decides.
+                .put("readOnly", Value.of(!members.grant().role().includes(Grant.Role.DEPLOY)))
+                .put("stacks", JsonValues.list(stacks.stream().map(ClusterSnapshot::stack)))
+                .put(
+                        "services",
+                        JsonValues.list(found.services().stream()
+                                .sorted(NaturalOrder.by(ServiceState::name))
+                                .map(service ->
+                                        services.of(service, service.stackName().map(stacksByName::get)))))
+                .put("tasks", JsonValues.list(found.services().stream().flatMap(tasks::alive)))
+                .value());
+    }
+
+    /** The cluster does not record when a manager stopped responding to the leader, so that counts from when it is first seen. */
+    private static Instant since(Node node, Responses.Nodes members, ProblemStarts starts, Instant now) {
+        boolean inState = node.status().state() != Node.State.READY || Lag.of(node) != Lag.NONE;
+        return inState || members.isReachable(node)
+                ? starts.of(node.id().value(), node.status().state() + " " + Lag.of(node), node.updatedAt())
+                : starts.of(node.id().value(), "unreachable", now);
+    }
+
+    private static Fields node(Node node, TaskFields tasks, Responses.Nodes members) {
+        var id = node.id().value();
+        var description = node.description();
+        return new Fields()
+                .put("id", Value.of(id))
+                .put("name", Value.of(tasks.hostname(node.id())))
+                .put("role", JsonValues.lowerCase(node.role()))
+                .put("leader", Value.of(id.equals(members.leader())))
+                .put("state", JsonValues.lowerCase(node.status().state()))
+                .put("availability", JsonValues.lowerCase(node.availability()))
+                .put("message", Value.of(OutOfSyncNodes.statusMessage(node)))
+                .put("outOfSync", Value.of(Lag.of(node) != Lag.NONE))
+                .put(
+                        "conditions",
+                        JsonValues.list(node.conditions().stream()
+                                .map(condition -> new Fields()
+                                        .put("kind", Value.of(condition.kind().label()))
+                                        .put("message", Value.of(condition.message()))
+                                        .put("since", JsonValues.time(condition.since())))))
+                .put("unreachable", Value.of(members.silent().contains(id)))
+                .put("address", Value.of(node.status().address()))
+                .put("cpus", new Value.Decimal(description.nanoCpus() / 1e9))
+                .put("memory", Value.of(description.memoryBytes()))
+                .put(
+                        "engine",
+                        Value.of(description.engine().map(Node.Engine::version).orElse("")))
+                .put("labels", Value.of(node.labels()));
+    }
+
+    private static Fields stack(Stack stack) {
+        var fields = new Fields().put("name", Value.of(stack.name()));
+        stack.current()
+                .ifPresent(revision -> fields.put("revision", Value.of(revision.number()))
+                        .put("at", JsonValues.time(revision.at()))
+                        .put("author", Value.of(revision.author()))
+                        .put("message", Value.of(revision.message()))
+                        .put("unfinished", Value.of(ServiceFields.unfinished(revision))));
+        stack.settledBefore().ifPresent(revision -> fields.put("fallback", Value.of(revision.number())));
+        return fields;
+    }
+}

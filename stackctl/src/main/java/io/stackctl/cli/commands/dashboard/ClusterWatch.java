@@ -1,0 +1,183 @@
+package io.stackctl.cli.commands.dashboard;
+
+import io.stackctl.cli.client.ClusterClient;
+import io.stackctl.cli.client.Responses;
+import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.client.state.ServiceState;
+import io.stackctl.cluster.Revision;
+import io.stackctl.cluster.Stack;
+import io.stackctl.inspect.Fields;
+import io.stackctl.template.Json;
+import io.stackctl.template.Value;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
+
+/** Fetches the cluster's state whenever it changes, once for all open pages. It is idle while nothing uses it. */
+final class ClusterWatch implements AutoCloseable {
+    private final ClusterClient client;
+    private final InstantSource clock;
+    private final Thread thread;
+    private final ReentrantLock lock = new ReentrantLock();
+    private final Condition moved = lock.newCondition();
+    private final ProblemStarts starts = new ProblemStarts();
+    private int pages;
+    private volatile Responses.Tasks found = new Responses.Tasks(List.of(), Map.of(), List.of(), List.of());
+    private List<Stack> stacks = List.of();
+    private Snapshot latest = new Snapshot(0, "");
+
+    /** A snapshot of the cluster. {@code number} increases with each snapshot. */
+    record Snapshot(long number, String json) {}
+
+    ClusterWatch(ClusterClient client, InstantSource clock) {
+        this.client = client;
+        this.clock = clock;
+        this.thread = Thread.ofVirtual().name("watch").start(this::run);
+    }
+
+    /** The services of the latest snapshot. */
+    List<ServiceState> services() {
+        return found.services();
+    }
+
+    void opened() {
+        count(1);
+    }
+
+    void closed() {
+        count(-1);
+    }
+
+    private void count(int more) {
+        lock.lock();
+        try {
+            pages += more;
+            moved.signalAll();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Waits for a snapshot newer than {@code seen}. Returns empty on timeout. */
+    Optional<Snapshot> after(long seen, Duration limit) throws InterruptedException {
+        long left = limit.toNanos();
+        lock.lockInterruptibly();
+        try {
+            while (latest.number() <= seen && left > 0) {
+                left = moved.awaitNanos(left);
+            }
+            return Optional.of(latest).filter(snapshot -> snapshot.number() > seen);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void awaitPage() throws InterruptedException {
+        lock.lockInterruptibly();
+        try {
+            while (pages == 0) {
+                moved.await();
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void run() {
+        var known = Revision.ZERO;
+        try {
+            while (true) {
+                awaitPage();
+                long requestedAt = System.nanoTime();
+                try {
+                    var next = awaitRevision(known);
+                    if (next.compareTo(known) > 0) {
+                        requestedAt = System.nanoTime();
+                        fetch();
+                        known = next;
+                    }
+                    // Countdowns and the reachability of managers change without a new revision.
+                    publish(snapshot());
+                } catch (ClusterException failure) {
+                    known = Revision.ZERO;
+                    publish(problem(failure));
+                    TimeUnit.NANOSECONDS.sleep(Limits.AGAIN.toNanos());
+                }
+                TimeUnit.NANOSECONDS.sleep(Limits.PACE.toNanos() - (System.nanoTime() - requestedAt));
+            }
+        } catch (InterruptedException _) {
+            // The dashboard is shutting down.
+        }
+    }
+
+    private void fetch() throws ClusterException, InterruptedException {
+        stacks = unlessRefused(client::stacks, List.<Responses.StackSummary>of()).stream()
+                .map(Responses.StackSummary::stack)
+                .toList();
+        found = client.tasks(Optional.empty(), List.of());
+    }
+
+    private String snapshot() throws ClusterException, InterruptedException {
+        var members = unlessRefused(client::nodes, new Responses.Nodes(List.of(), "", "", List.of(), List.of()));
+        return ClusterSnapshot.json(found, stacks, members, starts, clock.instant());
+    }
+
+    private interface Query<T> {
+        T run() throws ClusterException, InterruptedException;
+    }
+
+    /** A certificate may forbid a call that only adds detail. The page then does without it. */
+    private static <T> T unlessRefused(Query<T> query, T fallback) throws ClusterException, InterruptedException {
+        try {
+            return query.run();
+        } catch (ClusterException failure) {
+            if (failure.reason() != ClusterException.Reason.REFUSED) {
+                throw failure;
+            }
+            return fallback;
+        }
+    }
+
+    /** Waits for a new revision. Falls back to polling if the manager is too old to report changes, or refuses to. */
+    private Revision awaitRevision(Revision known) throws ClusterException, InterruptedException {
+        try {
+            return client.revisions().await(known);
+        } catch (ClusterException failure) {
+            if (failure.reason() != ClusterException.Reason.OTHER
+                    && failure.reason() != ClusterException.Reason.REFUSED) {
+                throw failure;
+            }
+            TimeUnit.NANOSECONDS.sleep(Limits.AGAIN.toNanos());
+            return new Revision(known.value() + 1);
+        }
+    }
+
+    private static String problem(ClusterException failure) {
+        return Json.compact(new Fields()
+                .put("problem", Value.of(String.valueOf(failure.getMessage())))
+                .put("refused", Value.of(failure.reason() == ClusterException.Reason.REFUSED))
+                .value());
+    }
+
+    private void publish(String json) {
+        lock.lock();
+        try {
+            if (!json.equals(latest.json())) {
+                latest = new Snapshot(latest.number() + 1, json);
+                moved.signalAll();
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    @Override
+    public void close() {
+        thread.interrupt();
+    }
+}

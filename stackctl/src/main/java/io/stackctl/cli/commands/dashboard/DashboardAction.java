@@ -1,0 +1,42 @@
+package io.stackctl.cli.commands.dashboard;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/** Translates the page's actions to command lines. */
+final class DashboardAction {
+    private static final Predicate<String> NAME =
+            Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.-]{0,200}").asMatchPredicate();
+    private static final Predicate<String> NUMBER =
+            Pattern.compile("[0-9]{1,9}").asMatchPredicate();
+
+    private DashboardAction() {}
+
+    /** Returns empty for an unknown action or invalid arguments. */
+    static Optional<List<String>> commandLine(Map<String, String> parameters) {
+        var name = parameters.getOrDefault("name", "");
+        var number = parameters.getOrDefault("number", "");
+        if (!NAME.test(name)) {
+            return Optional.empty();
+        }
+        return switch (parameters.getOrDefault("what", "")) {
+            case "scale" ->
+                NUMBER.test(number)
+                        ? Optional.of(List.of("service", "scale", "--detach", name + "=" + number))
+                        : Optional.empty();
+            case "restart" -> Optional.of(List.of("service", "update", "--detach", "--force", name));
+            case "rollback" -> Optional.of(List.of("service", "rollback", "--detach", name));
+            case "promote" -> Optional.of(List.of("promote", "--detach", name));
+            case "abort" -> Optional.of(List.of("abort", "--detach", "--lock-wait", "0", name));
+            case "resume" -> Optional.of(List.of("service", "resume", "--detach", name));
+            case "restore" ->
+                NUMBER.test(number)
+                        ? Optional.of(List.of("rollback", "--detach", "--lock-wait", "0", "--to", number, name))
+                        : Optional.empty();
+            default -> Optional.empty();
+        };
+    }
+}

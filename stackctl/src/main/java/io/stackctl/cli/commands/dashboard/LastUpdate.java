@@ -1,0 +1,84 @@
+package io.stackctl.cli.commands.dashboard;
+
+import io.stackctl.cli.client.ClusterClient;
+import io.stackctl.cli.client.Responses;
+import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.client.state.ServiceState;
+import io.stackctl.cli.commands.stack.RevisionChanges;
+import io.stackctl.cli.listing.RevisionRows;
+import io.stackctl.cluster.Progress;
+import io.stackctl.cluster.SpecKey;
+import io.stackctl.cluster.StackRevision;
+import io.stackctl.cluster.Task;
+import io.stackctl.inspect.Fields;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.template.Value;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Describes who made a service's last update and what it changed. During or after a rollback, that is the update that was undone. */
+final class LastUpdate {
+    private final ClusterClient client;
+    private final EventHistory events;
+
+    LastUpdate(ClusterClient client, EventHistory events) {
+        this.client = client;
+        this.events = events;
+    }
+
+    private record Update(SpecKey key, Optional<ServiceSpec> before, ServiceSpec after) {}
+
+    /** Omits whatever the cluster no longer knows. */
+    Value of(String name) throws ClusterException, InterruptedException {
+        var fields = new Fields();
+        for (var service : client.services(Optional.empty(), List.of(name)).services()) {
+            var update = update(service);
+            if (update.isPresent()) {
+                addAuthor(fields, service, update.get().key());
+                update.get()
+                        .before()
+                        .ifPresent(before -> fields.put(
+                                "changes",
+                                Value.of(RevisionChanges.fields(
+                                        before, update.get().after()))));
+            }
+        }
+        return fields.value();
+    }
+
+    private Optional<Update> update(ServiceState service) throws ClusterException, InterruptedException {
+        var current = service.service().spec();
+        var progress = service.service().progress();
+        if (!ServiceFields.reverting(progress) && !(progress instanceof Progress.RolledBack)) {
+            return Optional.of(new Update(current, service.previous(), service.spec()));
+        }
+        // A rollback clears the previous spec, so only the tasks still refer to the version that was undone.
+        var specs = client.tasks(Optional.empty(), List.of(service.name())).specs();
+        return service.tasks().stream()
+                .filter(task -> !task.spec().equals(current))
+                .max(Comparator.comparing(Task::born))
+                .flatMap(task -> Optional.ofNullable(specs.get(task.spec()))
+                        .map(undone -> new Update(task.spec(), Optional.of(service.spec()), undone)));
+    }
+
+    /** A deploy is recorded in its revision. A direct update is recorded only in its event. */
+    private void addAuthor(Fields fields, ServiceState service, SpecKey key)
+            throws ClusterException, InterruptedException {
+        Optional<StackRevision> deploy = client.stacks().stream()
+                .map(Responses.StackSummary::stack)
+                .flatMap(stack -> stack.revisions().stream())
+                .filter(revision -> revision.services().containsValue(key))
+                .findFirst();
+        if (deploy.isPresent()) {
+            fields.put("who", Value.of(RevisionRows.who(deploy.get())))
+                    .put("at", JsonValues.time(deploy.get().at()))
+                    .put("revision", Value.of(deploy.get().number()))
+                    .put("message", Value.of(deploy.get().message()));
+        } else {
+            events.lastUpdate(service.service().id())
+                    .ifPresent(event ->
+                            fields.put("who", Value.of(event.caller())).put("at", JsonValues.time(event.at())));
+        }
+    }
+}

@@ -1,0 +1,61 @@
+package io.stackctl.cli.commands.dashboard;
+
+import io.stackctl.cli.client.ClusterClient;
+import io.stackctl.cli.client.Responses.LoggedLine;
+import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.inspect.Fields;
+import io.stackctl.template.Value;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Describes the lines of one log for the page, with the names of their tasks. */
+final class LogLines {
+    private final ClusterClient client;
+
+    /** Task names by service ID and task ID. A service's entry is replaced as a whole, which drops removed tasks. */
+    private final Map<String, Map<String, String>> names = new HashMap<>();
+
+    LogLines(ClusterClient client) {
+        this.client = client;
+    }
+
+    Value of(LoggedLine line) throws ClusterException, InterruptedException {
+        return new Fields()
+                .put("at", JsonValues.time(line.at()))
+                .put("task", Value.of(line.taskId()))
+                .put("name", Value.of(name(line)))
+                .put("node", Value.of(line.nodeId()))
+                .put("err", Value.of(line.stderr()))
+                .put("text", Value.of(text(line)))
+                .value();
+    }
+
+    static String text(LoggedLine line) {
+        var text = new String(line.text().toArray(), StandardCharsets.UTF_8).stripTrailing();
+        return text.length() > Limits.LOG_LINE ? text.substring(0, Limits.LOG_LINE) + "…" : text;
+    }
+
+    private String name(LoggedLine line) throws ClusterException, InterruptedException {
+        var known = names.getOrDefault(line.serviceId(), Map.of());
+        if (!known.containsKey(line.taskId())) {
+            known = fetch(line);
+            names.put(line.serviceId(), known);
+        }
+        return known.getOrDefault(line.taskId(), line.taskId());
+    }
+
+    private Map<String, String> fetch(LoggedLine line) throws ClusterException, InterruptedException {
+        var found = client.tasks(Optional.empty(), List.of(line.serviceId()));
+        var tasks = new TaskFields(found, line.at());
+        var fetched = new HashMap<String, String>();
+        // A task that is already gone keeps its ID, and is not looked up for every line.
+        fetched.put(line.taskId(), line.taskId());
+        for (var service : found.services()) {
+            service.tasks().forEach(task -> fetched.put(task.id().value(), tasks.name(service, task)));
+        }
+        return fetched;
+    }
+}

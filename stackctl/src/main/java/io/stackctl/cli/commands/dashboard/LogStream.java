@@ -1,0 +1,86 @@
+package io.stackctl.cli.commands.dashboard;
+
+import io.stackctl.cli.client.ClusterClient;
+import io.stackctl.cli.client.LogFeed;
+import io.stackctl.cli.client.Requests;
+import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.inspect.Fields;
+import io.stackctl.template.Json;
+import io.stackctl.template.Value;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/** Reads logs for a page. */
+final class LogStream {
+    private final ClusterClient client;
+
+    LogStream(ClusterClient client) {
+        this.client = client;
+    }
+
+    /** Returns the last lines of a task's log. */
+    Value excerpt(String task) throws ClusterException, InterruptedException {
+        var request = new Requests.Logs(
+                "", List.of(task), false, Optional.empty(), Optional.empty(), Optional.of(Limits.EXCERPT_LINES));
+        var lines = new ArrayList<String>();
+        var warnings = new ArrayList<String>();
+        try (var feed = client.logs(request, warnings::add)) {
+            while (lines.size() < Limits.EXCERPT_LINES) {
+                var line = feed.next(Limits.EXCERPT_WAIT);
+                if (line.isEmpty()) {
+                    break;
+                }
+                lines.add(LogLines.text(line.get()));
+            }
+        }
+        return new Fields()
+                .put("lines", Value.of(lines))
+                .put("warnings", Value.of(warnings))
+                .value();
+    }
+
+    /** Streams the log of a stack or, if {@code stack} is empty, of the service or task {@code target}. */
+    void follow(String stack, String target, EventStream stream) throws IOException, InterruptedException {
+        var targets = stack.isEmpty() ? List.of(target) : List.<String>of();
+        var request = new Requests.Logs(
+                stack, targets, true, Optional.empty(), Optional.empty(), Optional.of(Limits.LOG_LINES));
+        var lines = new LogLines(client);
+        try (var feed = client.logs(request, warning -> warn(stream, warning))) {
+            // A log can be idle for hours, so this thread detects a closed page and closes the feed.
+            var beats = Thread.ofVirtual().name("log-beats").start(() -> beat(stream, feed));
+            try {
+                for (var line = feed.next(); line.isPresent(); line = feed.next()) {
+                    stream.send(Json.compact(lines.of(line.get())));
+                }
+            } catch (ClusterException failure) {
+                warn(stream, String.valueOf(failure.getMessage()));
+            } finally {
+                beats.interrupt();
+            }
+        }
+    }
+
+    private static void beat(EventStream stream, LogFeed feed) {
+        try {
+            while (true) {
+                TimeUnit.NANOSECONDS.sleep(Limits.BEAT.toNanos());
+                stream.beat();
+            }
+        } catch (InterruptedException _) {
+            // The log has ended.
+        } catch (IOException gone) {
+            feed.close();
+        }
+    }
+
+    private static void warn(EventStream stream, String text) {
+        try {
+            stream.send(Json.compact(new Fields().put("warning", Value.of(text)).value()));
+        } catch (IOException gone) {
+            // The next write fails too and ends the stream.
+        }
+    }
+}

@@ -1,0 +1,163 @@
+package io.stackctl.cli.commands.dashboard;
+
+import io.stackctl.cli.client.Responses;
+import io.stackctl.cli.client.state.Replicas;
+import io.stackctl.cli.client.state.ServiceState;
+import io.stackctl.cli.listing.Filters;
+import io.stackctl.cli.listing.ServiceRows;
+import io.stackctl.cli.progress.ServiceHealth;
+import io.stackctl.cli.progress.TaskDescriptions;
+import io.stackctl.cluster.Node;
+import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Progress;
+import io.stackctl.cluster.Service;
+import io.stackctl.cluster.Stack;
+import io.stackctl.cluster.StackRevision;
+import io.stackctl.inspect.Fields;
+import io.stackctl.release.Release;
+import io.stackctl.spec.Mode;
+import io.stackctl.spec.PortSpec;
+import io.stackctl.template.Value;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Describes services for the page: the columns of {@code service ls}, their health, and what can be done about it. */
+final class ServiceFields {
+    private static final Filters ALL = Filters.parse(List.of());
+
+    private final List<Node> nodes;
+    private final TaskFields tasks;
+    private final ProblemStarts starts;
+    private final Instant now;
+
+    ServiceFields(List<Node> nodes, TaskFields tasks, ProblemStarts starts, Instant now) {
+        this.starts = starts;
+        this.nodes = nodes;
+        this.tasks = tasks;
+        this.now = now;
+    }
+
+    /** {@code stack} is empty for a standalone service. */
+    Fields of(ServiceState service, Optional<Stack> stack) {
+        var fields = new Fields();
+        ServiceRows.of(new Responses.Services(List.of(service), nodes, List.of()), ALL, false)
+                .forEach(row ->
+                        row.fields().forEach((name, value) -> fields.put(name.toLowerCase(Locale.ROOT), value)));
+        var replicas = Replicas.of(service, nodes, task -> !tasks.outdated(service, task));
+        var rollout = rollout(service.service().progress());
+        service.spec()
+                .schedule()
+                .ifPresent(schedule -> fields.object(
+                        "schedule",
+                        new Fields().put("cron", Value.of(schedule.cron())).put("zone", Value.of(schedule.zone()))));
+        service.service().due().ifPresent(due -> fields.put("due", JsonValues.time(due.at())));
+        return fields.put("stack", Value.of(service.stackName().orElse("")))
+                .put("changed", JsonValues.time(service.service().updatedAt()))
+                .put("short", Value.of(service.shortName()))
+                .put("running", Value.of(replicas.running()))
+                .put("wanted", Value.of(replicas.desired()))
+                .put("updated", Value.of(replicas.updated()))
+                .put("completed", Value.of(replicas.completed()))
+                .put("completions", Value.of(replicas.completions()))
+                .put("oldImages", Value.of(oldImages(service)))
+                .put("scales", Value.of(service.spec().mode() instanceof Mode.Replicated))
+                .put("job", Value.of(service.spec().mode().job()))
+                .put("canary", Value.of(service.service().canary().isPresent()))
+                .put("reverting", Value.of(reverting(service.service().progress())))
+                .put("undo", Value.of(undo(service.service(), stack)))
+                .put("rollout", Value.of(rollout.state()))
+                .put("why", Value.of(rollout.why()))
+                .put(
+                        "published",
+                        JsonValues.list(service.service().ports().stream().map(ServiceFields::port)))
+                .object("health", health(service));
+    }
+
+    private Fields health(ServiceState service) {
+        var health = ServiceHealth.of(service, nodes, now);
+        var fields = new Fields()
+                .put("level", JsonValues.lowerCase(health.level()))
+                .put("state", Value.of(health.state()))
+                .put("reason", Value.of(health.reason()));
+        health.since()
+                .ifPresent(since -> fields.put(
+                        "since",
+                        JsonValues.time(starts.of(service.service().id().value(), health.state(), since))));
+        health.failed()
+                .ifPresent(task -> fields.object(
+                        "task",
+                        new Fields()
+                                .put("id", Value.of(task.id().value()))
+                                .put("name", Value.of(tasks.name(service, task)))
+                                .put(
+                                        "hasLog",
+                                        Value.of(task.status().container().isPresent()))
+                                .put("probe", Value.of(TaskDescriptions.probe(task)))));
+        return fields;
+    }
+
+    private List<String> oldImages(ServiceState service) {
+        return service.tasks().stream()
+                .filter(task -> task.phase() == Phase.RUNNING && tasks.outdated(service, task))
+                .map(task -> tasks.image(service, task))
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /**
+     * Returns what a rollback of the service should undo: {@code release} if an unfinished deploy changed it, because
+     * the services of a release belong together; {@code service} if it has a previous spec; otherwise nothing.
+     */
+    private static String undo(Service service, Optional<Stack> stack) {
+        if (service.preDeploy() || reverting(service.progress())) {
+            return "";
+        }
+        var open = stack.flatMap(Stack::current).filter(ServiceFields::unfinished);
+        var fallback = stack.flatMap(Stack::settledBefore);
+        if (open.isPresent()
+                && fallback.isPresent()
+                && !Release.key(open.get(), service.id()).equals(Release.key(fallback.get(), service.id()))) {
+            return "release";
+        }
+        return service.previous().isPresent() ? "service" : "";
+    }
+
+    static boolean unfinished(StackRevision revision) {
+        return revision.result() == StackRevision.Result.ROLLING || revision.result() == StackRevision.Result.PAUSED;
+    }
+
+    static boolean reverting(Progress progress) {
+        return switch (progress) {
+            case Progress.Rolling rolling -> rolling.direction() == Progress.Direction.BACK;
+            case Progress.Paused paused -> paused.direction() == Progress.Direction.BACK;
+            case Progress.Settled _, Progress.RolledBack _ -> false;
+        };
+    }
+
+    private static Fields port(PortSpec port) {
+        return new Fields()
+                .put("port", Value.of(port.published().orElse(0).longValue()))
+                .put("target", Value.of(port.target()))
+                .put("protocol", JsonValues.lowerCase(port.protocol()))
+                .put("mode", JsonValues.lowerCase(port.mode()))
+                .put("address", Value.of(port.hostAddress().orElse("")));
+    }
+
+    private record Rollout(String state, String why) {}
+
+    private static Rollout rollout(Progress progress) {
+        return switch (progress) {
+            case Progress.Settled _ -> new Rollout("", "");
+            case Progress.Rolling rolling ->
+                new Rollout(
+                        rolling.direction() == Progress.Direction.FORWARD ? "updating" : "rolling back",
+                        rolling.why().orElse(""));
+            case Progress.Paused paused -> new Rollout("paused", paused.why());
+            case Progress.RolledBack back ->
+                back.failed() ? new Rollout("rolled back", back.why()) : new Rollout("", "");
+        };
+    }
+}

@@ -1,0 +1,184 @@
+package io.stackctl.cli.commands.dashboard;
+
+import io.stackctl.cli.client.Responses;
+import io.stackctl.cli.client.state.ServiceState;
+import io.stackctl.cli.listing.Cells;
+import io.stackctl.cli.output.NaturalOrder;
+import io.stackctl.cli.progress.TaskDescriptions;
+import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Serving;
+import io.stackctl.cluster.Slot;
+import io.stackctl.cluster.Task;
+import io.stackctl.inspect.Fields;
+import io.stackctl.template.Value;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Describes tasks for the page. */
+final class TaskFields {
+    /** The display state of a task. The names are also CSS classes of the page. */
+    private enum DisplayState {
+        RUNNING,
+        STARTING,
+        WAITING,
+        STOPPING,
+        UNKNOWN,
+        FAILED,
+        ENDED
+    }
+
+    private final Responses.Tasks found;
+    private final Instant now;
+    private final Map<NodeId, Node> nodes = new HashMap<>();
+
+    TaskFields(Responses.Tasks found, Instant now) {
+        this.found = found;
+        this.now = now;
+        found.nodes().forEach(node -> nodes.put(node.id(), node));
+    }
+
+    /** The running and pending tasks. A task that is not serving yet also shows why its predecessor failed. */
+    Stream<Fields> alive(ServiceState service) {
+        var failures = lastFailures(service);
+        return service.tasks().stream()
+                .filter(Task::alive)
+                .sorted(NaturalOrder.by(this::place).thenComparing(Task::born))
+                .map(task -> summary(service, task, failures));
+    }
+
+    /** The tasks that have ended, newest first. */
+    Stream<Fields> ended(ServiceState service) {
+        return service.tasks().stream()
+                .filter(task -> !task.alive())
+                .sorted(Comparator.comparing(Task::born).reversed())
+                .map(task -> summary(service, task, Map.of()));
+    }
+
+    /** Everything that the task's own page shows. */
+    Fields details(ServiceState service, Task task) {
+        return summary(service, task, lastFailures(service))
+                .put("image", Value.of(image(service, task)))
+                .put("created", JsonValues.time(task.createdAt()))
+                .put("container", Value.of(task.status().container().orElse("")))
+                .put("restarts", Value.of(task.attempts().total()))
+                .put("probe", Value.of(TaskDescriptions.probe(task)))
+                .put(
+                        "addresses",
+                        Value.of(task.addresses().stream()
+                                .map(address -> address.address().toString())
+                                .toList()));
+    }
+
+    /** Versions alone do not tell, because a change such as scaling raises the version and keeps the tasks. */
+    boolean outdated(ServiceState service, Task task) {
+        return !task.version().equals(service.service().version())
+                && Optional.ofNullable(found.specs().get(task.spec()))
+                        .filter(service.spec()::keepsTasksOf)
+                        .isEmpty();
+    }
+
+    /** The manager sends only the earlier specs separately. */
+    String image(ServiceState service, Task task) {
+        return Cells.image(found.specs()
+                .getOrDefault(task.spec(), service.spec())
+                .container()
+                .image());
+    }
+
+    /** A name such as {@code shop_web.2}. */
+    String name(ServiceState service, Task task) {
+        return service.name() + "." + place(task);
+    }
+
+    String hostname(NodeId id) {
+        return Optional.ofNullable(nodes.get(id))
+                .map(node -> node.description().hostname())
+                .filter(name -> !name.isEmpty())
+                .orElse(id.value());
+    }
+
+    private static Map<Slot, Task> lastFailures(ServiceState service) {
+        var last = new HashMap<Slot, Task>();
+        service.tasks().stream()
+                .filter(task -> task.phase().failure())
+                .sorted(Comparator.comparing(Task::born))
+                .forEach(task -> last.put(task.slot(), task));
+        return last;
+    }
+
+    private Fields summary(ServiceState service, Task task, Map<Slot, Task> failures) {
+        var displayState = displayState(task);
+        return new Fields()
+                .put("id", Value.of(task.id().value()))
+                .put("name", Value.of(name(service, task)))
+                .put("short", Value.of(service.shortName() + "." + place(task)))
+                .put("service", Value.of(service.name()))
+                .put("node", Value.of(task.node().map(NodeId::value).orElse("")))
+                .put("look", JsonValues.lowerCase(displayState))
+                .put("state", Value.of(state(service, task, displayState)))
+                .put("why", Value.of(why(service, task, displayState, failures)))
+                .put("since", JsonValues.time(task.status().at()))
+                .put("outdated", Value.of(task.alive() && outdated(service, task)));
+    }
+
+    private static String state(ServiceState service, Task task, DisplayState displayState) {
+        return switch (displayState) {
+            case STOPPING -> "stopping";
+            case UNKNOWN -> "unreachable";
+            case RUNNING, STARTING, WAITING, FAILED, ENDED -> TaskDescriptions.state(task, service);
+        };
+    }
+
+    private String why(ServiceState service, Task task, DisplayState displayState, Map<Slot, Task> failures) {
+        return switch (displayState) {
+            case RUNNING -> TaskDescriptions.problem(task).orElse("");
+            case FAILED -> TaskDescriptions.failure(task);
+            case STOPPING, ENDED -> task.status().error().orElse("");
+            case STARTING, WAITING, UNKNOWN -> {
+                var why = new ArrayList<String>();
+                why.add(TaskDescriptions.waiting(task, service, now));
+                Optional.ofNullable(failures.get(task.slot()))
+                        .ifPresent(before -> why.add("previous task: " + TaskDescriptions.failure(before)));
+                why.removeIf(String::isEmpty);
+                yield String.join("; ", why);
+            }
+        };
+    }
+
+    /** Returns the replica number, or the node's name for a task of a global service. */
+    private String place(Task task) {
+        return switch (task.slot()) {
+            case Slot.Replica(int number) -> Integer.toString(number);
+            case Slot.OnNode(var id) -> hostname(id);
+        };
+    }
+
+    private DisplayState displayState(Task task) {
+        if (!task.alive()) {
+            return task.phase().failure() ? DisplayState.FAILED : DisplayState.ENDED;
+        }
+        boolean down = task.node()
+                .map(nodes::get)
+                .filter(node -> node.status().state() == Node.State.DOWN)
+                .isPresent();
+        if (down || (task.status().halted() && task.stopFailure().isEmpty())) {
+            return DisplayState.UNKNOWN;
+        }
+        if (task.going()) {
+            return DisplayState.STOPPING;
+        }
+        if (task.node().isEmpty() || task.notBefore().isAfter(now)) {
+            return DisplayState.WAITING;
+        }
+        return task.phase() == Phase.RUNNING && task.serving() instanceof Serving.In
+                ? DisplayState.RUNNING
+                : DisplayState.STARTING;
+    }
+}

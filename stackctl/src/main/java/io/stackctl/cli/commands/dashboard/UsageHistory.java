@@ -1,0 +1,156 @@
+package io.stackctl.cli.commands.dashboard;
+
+import io.stackctl.cli.client.ClusterClient;
+import io.stackctl.cli.client.state.ServiceState;
+import io.stackctl.cli.usage.UsageSamples;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.inspect.Fields;
+import io.stackctl.template.Value;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Keeps the last minutes of CPU and memory usage. Sampling costs the engines time, so it starts with the first query
+ * and stops when no page has asked for {@link Limits#USAGE_WINDOW}.
+ *
+ * <p>Usage is summed under the keys {@code cluster}, {@code node/ID}, {@code stack/NAME}, {@code service/NAME} and
+ * {@code task/ID}.
+ */
+final class UsageHistory implements AutoCloseable {
+    private final ClusterClient client;
+    private final InstantSource clock;
+    private final ClusterWatch watch;
+    private final Deque<Sample> history = new ArrayDeque<>();
+    private final Map<NodeId, String> silent = new HashMap<>();
+    private Optional<Thread> sampler = Optional.empty();
+    private long lastQuery;
+    private boolean closed;
+
+    private record Sum(double cpus, long memory) {
+        Sum plus(Sum other) {
+            return new Sum(cpus + other.cpus, memory + other.memory);
+        }
+
+        Fields fields() {
+            return new Fields()
+                    .put("cpu", new Value.Decimal(Math.round(cpus * 1000) / 1000.0))
+                    .put("memory", Value.of(memory));
+        }
+    }
+
+    private record Sample(Instant at, Map<String, Sum> sums) {}
+
+    UsageHistory(ClusterClient client, InstantSource clock, ClusterWatch watch) {
+        this.client = client;
+        this.clock = clock;
+        this.watch = watch;
+    }
+
+    /** Returns the current usage by key, the history of one key, and the nodes that report nothing, with the reason. */
+    synchronized Value of(String key) {
+        lastQuery = System.nanoTime();
+        if (sampler.isEmpty() && !closed) {
+            sampler = Optional.of(Thread.ofVirtual().name("usage").start(this::run));
+        }
+        boolean listsTasks = !key.equals("cluster") && !key.startsWith("stack/");
+        var current = new Fields();
+        Optional.ofNullable(history.peekLast())
+                .ifPresent(sample -> sample.sums().forEach((name, sum) -> {
+                    if (listsTasks || !name.startsWith("task/")) {
+                        current.object(name, sum.fields());
+                    }
+                }));
+        var reasons = new TreeMap<String, String>();
+        silent.forEach((node, why) -> reasons.put(node.value(), why));
+        return new Fields()
+                .put("at", JsonValues.time(clock.instant()))
+                .put("window", Value.of(Limits.USAGE_WINDOW.toMillis()))
+                .object("current", current)
+                .put(
+                        "series",
+                        JsonValues.list(history.stream()
+                                .flatMap(sample ->
+                                        Optional.ofNullable(sample.sums().get(key))
+                                                .map(sum -> sum.fields().put("at", JsonValues.time(sample.at())))
+                                                .stream())))
+                .put("silent", Value.of(reasons))
+                .value();
+    }
+
+    private void run() {
+        // The sums need the current tasks, also while every page is hidden.
+        watch.opened();
+        try (var samples = new UsageSamples(client)) {
+            for (long round = 1; wanted(); round++) {
+                var known = watch.services();
+                var nodes = UsageSamples.nodesOf(known);
+                if (round % Limits.USAGE_RETRY_ROUNDS == 0) {
+                    samples.retrySilent();
+                }
+                samples.follow(nodes);
+                add(new Sample(clock.instant(), sums(known, samples)), nodes, samples.silent());
+                TimeUnit.NANOSECONDS.sleep(Limits.USAGE_EVERY.toNanos());
+            }
+        } catch (InterruptedException _) {
+            // The dashboard is shutting down.
+        } finally {
+            watch.closed();
+        }
+    }
+
+    private synchronized boolean wanted() {
+        if (System.nanoTime() - lastQuery < Limits.USAGE_WINDOW.toNanos()) {
+            return true;
+        }
+        sampler = Optional.empty();
+        history.clear();
+        silent.clear();
+        return false;
+    }
+
+    private synchronized void add(Sample sample, Set<NodeId> nodes, Map<NodeId, String> failures) {
+        // A node stays silent while it is being asked again, until it reports.
+        silent.putAll(failures);
+        silent.keySet().removeIf(node -> !nodes.contains(node) || sample.sums().containsKey("node/" + node.value()));
+        history.addLast(sample);
+        if (history.size() > Limits.USAGE_WINDOW.dividedBy(Limits.USAGE_EVERY)) {
+            history.removeFirst();
+        }
+    }
+
+    private static Map<String, Sum> sums(List<ServiceState> known, UsageSamples samples) {
+        var sums = new HashMap<String, Sum>();
+        for (var service : known) {
+            for (var task : service.tasks()) {
+                samples.of(task.id()).filter(_ -> task.phase().started()).ifPresent(usage -> {
+                    var keys = new ArrayList<>(List.of(
+                            "cluster",
+                            "service/" + service.name(),
+                            "task/" + task.id().value()));
+                    service.stackName().ifPresent(stack -> keys.add("stack/" + stack));
+                    task.node().ifPresent(node -> keys.add("node/" + node.value()));
+                    // Interned, because every sample in the history repeats the same keys.
+                    keys.forEach(
+                            key -> sums.merge(key.intern(), new Sum(usage.processor(), usage.memory()), Sum::plus));
+                });
+            }
+        }
+        return sums;
+    }
+
+    @Override
+    public synchronized void close() {
+        closed = true;
+        sampler.ifPresent(Thread::interrupt);
+    }
+}

@@ -1,0 +1,41 @@
+package io.stackctl.cli.commands.doctor;
+
+import io.stackctl.cli.client.state.NetworkState;
+import java.util.List;
+
+/** Checks that there are enough free addresses for services and enough free subnets for networks. */
+public final class AddressChecks {
+    private static final String CHECK = "addresses";
+    private static final String POOLS = "pool use";
+
+    private AddressChecks() {}
+
+    public static List<Finding> of(List<NetworkState> networks) {
+        var full = networks.stream()
+                .filter(network -> !network.withoutAddress().isEmpty())
+                .map(network -> Finding.warn(
+                        CHECK,
+                        "network " + network.name() + " (" + network.subnet() + ") has no free address for "
+                                + OverlapChecks.names(network.withoutAddress()),
+                        "the service names resolve to task addresses, so a client that caches an address loses it "
+                                + "when the task stops: give the network a larger subnet (ipam in the compose file), or detach "
+                                + "services from it"))
+                .toList();
+        return full.isEmpty() ? List.of(Finding.ok(CHECK, "no network has run out of virtual IPs")) : full;
+    }
+
+    /** Checks how many of the pools' subnets are in use. Older managers report 0 of 0. */
+    public static List<Finding> ofPools(List<String> pools, long used, long all) {
+        if (all == 0) {
+            return List.of();
+        }
+        var text = used + " of " + all + " subnets of " + String.join(", ", pools) + " are in use";
+        return List.of(
+                used * 100 < all * Limits.POOL_WARN_PERCENT
+                        ? Finding.ok(POOLS, text)
+                        : Finding.warn(
+                                POOLS,
+                                text,
+                                "remove unused networks, or give new networks subnets outside the pool (ipam in the compose file)"));
+    }
+}

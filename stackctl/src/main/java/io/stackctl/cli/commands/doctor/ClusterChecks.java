@@ -1,0 +1,174 @@
+package io.stackctl.cli.commands.doctor;
+
+import io.stackctl.cli.client.Responses;
+import io.stackctl.cli.listing.OutOfSyncNodes;
+import io.stackctl.cluster.Lag;
+import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodeCondition;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Checks the cluster as its managers report it. */
+public final class ClusterChecks {
+    private final Responses.Nodes nodes;
+
+    public ClusterChecks(Responses.Nodes nodes) {
+        this.nodes = nodes;
+    }
+
+    /** Tests whether a manager's port is reachable from this host. */
+    public interface Reach {
+        /** Connects to {@code address} (HOST:PORT). The exception's message is the reason for a failure. */
+        void connect(String address) throws IOException;
+
+        /** Opens a TCP connection and closes it immediately. */
+        static void byTcp(String address) throws IOException {
+            int colon = address.lastIndexOf(':');
+            if (colon < 0) {
+                throw new IOException("the address has no port");
+            }
+            var host = address.substring(0, colon).replaceAll("[\\[\\]]", "");
+            try (var socket = new Socket()) {
+                socket.connect(new InetSocketAddress(host, Integer.parseInt(address.substring(colon + 1))), (int)
+                        Limits.CONNECT.toMillis());
+            }
+        }
+    }
+
+    public List<Finding> run(Reach reach) {
+        var found = new ArrayList<Finding>();
+        found.add(quorum());
+        found.addAll(down());
+        found.addAll(outOfSyncNodes());
+        found.addAll(engines());
+        found.addAll(ConditionChecks.of(nodes.nodes()));
+        found.add(formats());
+        managers().stream()
+                .filter(node -> !node.id().value().equals(nodes.self()))
+                .filter(node -> !node.status().address().isEmpty())
+                .forEach(node -> found.add(reached(node, reach)));
+        return List.copyOf(found);
+    }
+
+    private List<Node> managers() {
+        return nodes.nodes().stream()
+                .filter(node -> node.role() == Node.Role.MANAGER)
+                .toList();
+    }
+
+    private Finding quorum() {
+        int all = managers().size();
+        long there = managers().stream().filter(nodes::isReachable).count();
+        int needed = all / 2 + 1;
+        var text = there + " of " + all + " managers are reachable, quorum is " + needed;
+        if (nodes.leader().isEmpty()) {
+            return Finding.fail(
+                    "managers",
+                    "the cluster has no leader",
+                    "start the managers that are down; if they are lost for good, see stackctl cluster recover");
+        }
+        if (there <= needed && all > 1) {
+            return Finding.warn(
+                    "managers",
+                    text + ": if one more manager fails, the cluster loses quorum",
+                    all % 2 == 0 ? "run three or five managers" : "start or replace the managers that are down");
+        }
+        return all == 1
+                ? Finding.warn(
+                        "managers",
+                        "the cluster has only one manager",
+                        "add two managers (stackctl swarm join-token manager), and take backups")
+                : Finding.ok("managers", text);
+    }
+
+    private List<Finding> down() {
+        var found = new ArrayList<Finding>();
+        for (var node : nodes.nodes()) {
+            if (node.status().state() == Node.State.DOWN) {
+                found.add(Finding.fail(
+                        "node " + name(node),
+                        "down since " + node.updatedAt()
+                                + (node.status().message().isEmpty()
+                                        ? ""
+                                        : ": " + node.status().message()),
+                        "start the host or its daemon, or remove the node: " + removal(node)));
+            }
+        }
+        return found.isEmpty()
+                ? List.of(Finding.ok("nodes", "0 of " + nodes.nodes().size() + " nodes are down"))
+                : found;
+    }
+
+    /**
+     * Returns the commands that remove the node. A manager must be demoted first, and an ambiguous hostname is replaced
+     * by the ID.
+     */
+    private String removal(Node node) {
+        boolean unique = nodes.nodes().stream()
+                        .filter(other -> name(other).equals(name(node)))
+                        .count()
+                == 1;
+        var named = unique && !name(node).isEmpty() ? name(node) : node.id().value();
+        var remove = "stackctl node rm " + named;
+        return node.role() == Node.Role.MANAGER ? "stackctl node demote " + named + ", then " + remove : remove;
+    }
+
+    private List<Finding> outOfSyncNodes() {
+        return nodes.nodes().stream()
+                .filter(node -> Lag.of(node) != Lag.NONE)
+                .map(node -> Finding.fail(
+                        "node " + name(node),
+                        OutOfSyncNodes.explain(node),
+                        node.description().syncError().isEmpty()
+                                ? "the node reported no cause; check its daemon's log for nftables, Docker Engine or disk errors"
+                                : "fix the cause on that node; its daemon retries automatically"))
+                .toList();
+    }
+
+    private List<Finding> engines() {
+        return nodes.nodes().stream()
+                .filter(node -> node.status().state() == Node.State.READY
+                        && node.description().engine().isEmpty()
+                        && !node.has(NodeCondition.Kind.ENGINE))
+                .map(node -> Finding.fail(
+                        "node " + name(node),
+                        "its Docker Engine is not responding",
+                        "start Docker Engine on " + name(node)))
+                .toList();
+    }
+
+    private Finding formats() {
+        var highest = nodes.nodes().stream()
+                .mapToInt(node -> node.description().formats())
+                .max()
+                .orElse(0);
+        var lag = nodes.nodes().stream()
+                .filter(node -> node.description().formats() < highest)
+                .map(ClusterChecks::name)
+                .collect(Collectors.joining(", "));
+        return lag.isEmpty()
+                ? Finding.ok("versions", "all daemons support the same data formats")
+                : Finding.warn("versions", "older daemons on " + lag, "upgrade them, one node at a time");
+    }
+
+    private static Finding reached(Node manager, Reach reach) {
+        var address = manager.status().address();
+        try {
+            reach.connect(address);
+            return Finding.ok("reach " + name(manager), address + " is reachable");
+        } catch (IOException | IllegalArgumentException refused) {
+            return Finding.fail(
+                    "reach " + name(manager),
+                    address + " is not reachable from this host: " + refused.getMessage(),
+                    "start the manager's daemon, or open its port in the firewall between the two hosts");
+        }
+    }
+
+    private static String name(Node node) {
+        return node.description().hostname();
+    }
+}

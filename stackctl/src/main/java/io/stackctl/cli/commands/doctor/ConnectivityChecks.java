@@ -1,0 +1,203 @@
+package io.stackctl.cli.commands.doctor;
+
+import io.stackctl.cli.client.state.NetworkPaths;
+import io.stackctl.cli.client.state.NetworkPaths.NetworkPath;
+import io.stackctl.cluster.Node;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Checks connectivity between nodes. Each problem is reported once, for the node that most of the failing paths have in
+ * common, not once per path.
+ */
+public final class ConnectivityChecks {
+    private static final String CHECK = "packets between containers";
+
+    /** The encapsulation overhead of a packet between nodes, in bytes. */
+    private static final int TUNNEL = 50;
+
+    private final Map<String, Node> nodes;
+    private final int port;
+    private final NetworkPaths found;
+
+    public ConnectivityChecks(List<Node> nodes, NetworkPaths found) {
+        this.nodes = nodes.stream()
+                .collect(Collectors.toMap(node -> node.id().value(), node -> node, (one, _) -> one, TreeMap::new));
+        this.port = found.port();
+        this.found = found;
+    }
+
+    /** A group of failing network paths and the node that they have in common. */
+    private record PathFailures(String host, List<NetworkPath> paths) {
+        TreeSet<String> others() {
+            return paths.stream().map(this::other).collect(Collectors.toCollection(TreeSet::new));
+        }
+
+        private String other(NetworkPath path) {
+            return path.from().equals(host) ? path.to() : path.from();
+        }
+
+        boolean all(Predicate<NetworkPath> test) {
+            return paths.stream().allMatch(test);
+        }
+    }
+
+    public List<Finding> run() {
+        if (found.members().size() < 2) {
+            return List.of();
+        }
+        var findings = new ArrayList<Finding>();
+        daemons(findings);
+        found.members().stream()
+                .filter(member -> !member.problem().isEmpty())
+                .forEach(member -> findings.add(Finding.warn(
+                        CHECK,
+                        name(member.node()) + " was not tested: " + member.problem(),
+                        "check its daemon's log; the host needs iproute2, nftables and kernel support for VXLAN")));
+        groupFailures(path -> path.tunnel() && !path.responded()).forEach(group -> findings.add(lost(group)));
+        groupFailures(path -> path.responded() && path.passes() < path.mtu())
+                .forEach(group -> findings.add(small(group)));
+        groupFailures(path -> path.responded()
+                        && path.passes() == path.mtu()
+                        && !path.streamProblem().isEmpty())
+                .forEach(group -> findings.add(hangs(group)));
+        groupFailures(NetworkPath::silent).forEach(group -> findings.add(silent(group)));
+        if (findings.isEmpty()) {
+            findings.add(Finding.ok(
+                    CHECK,
+                    "packets, including large ones, pass on all "
+                            + found.paths().size() + " network paths"));
+        }
+        return findings;
+    }
+
+    private void daemons(List<Finding> findings) {
+        var closed = found.paths().stream()
+                .filter(path -> !path.daemonProblem().isEmpty())
+                .collect(Collectors.groupingBy(NetworkPath::to, TreeMap::new, Collectors.toList()));
+        closed.forEach((to, paths) -> findings.add(Finding.fail(
+                "daemon of " + name(to),
+                paths.getFirst().daemonProblem() + ", as seen from "
+                        + names(paths.stream().map(NetworkPath::from).collect(Collectors.toCollection(TreeSet::new))),
+                "open that TCP port on " + name(to) + " to the other nodes")));
+    }
+
+    /**
+     * Groups the failing paths greedily: the node with the most failing paths first, then the same for the remaining
+     * paths.
+     */
+    private List<PathFailures> groupFailures(Predicate<NetworkPath> bad) {
+        var left = new ArrayList<>(found.paths().stream().filter(bad).toList());
+        var failures = new ArrayList<PathFailures>();
+        while (!left.isEmpty()) {
+            var count = new TreeMap<String, Integer>();
+            left.forEach(path -> {
+                count.merge(path.from(), 1, Integer::sum);
+                count.merge(path.to(), 1, Integer::sum);
+            });
+            var most = count.entrySet().stream()
+                    .max(Map.Entry.comparingByValue())
+                    .orElseThrow()
+                    .getKey();
+            var its = left.stream()
+                    .filter(path -> path.from().equals(most) || path.to().equals(most))
+                    .toList();
+            left.removeAll(its);
+            failures.add(new PathFailures(most, its));
+        }
+        return failures;
+    }
+
+    /** If a packet arrived but its response did not, the return path is at fault. */
+    private Finding lost(PathFailures group) {
+        var host = name(group.host());
+        var others = names(group.others());
+        boolean in = group.all(path -> path.arrives() == path.from().equals(group.host()));
+        boolean out = group.all(path -> path.arrives() == path.to().equals(group.host()));
+        var text = in
+                ? "packets from " + others + " to UDP port " + port + " of " + host + " do not arrive"
+                : out
+                        ? "packets from " + host + " to UDP port " + port + " of " + others + " do not arrive"
+                        : "UDP port " + port + " is closed between " + host + " and " + others;
+        return Finding.fail(
+                CHECK,
+                text,
+                in
+                        ? "open the port on " + host + " to " + addresses(group.others())
+                                + ", in both the host's and the provider's firewall"
+                        : "open the port on " + others + " to " + addresses(new TreeSet<>(List.of(group.host())))
+                                + ", and on " + host
+                                + " to those nodes, in both the hosts' and the provider's firewalls; behind NAT, forward the "
+                                + "port and advertise the public address: swarm update --advertise-addr");
+    }
+
+    private Finding small(PathFailures group) {
+        int passes = group.paths().stream()
+                .min(Comparator.comparingInt(NetworkPath::passes))
+                .map(NetworkPath::passes)
+                .orElseThrow();
+        return Finding.fail(
+                CHECK,
+                "packets larger than " + passes + " bytes are lost between " + name(group.host()) + " and "
+                        + names(group.others()) + ", so connections hang",
+                "the path MTU is only " + (passes + TUNNEL) + " bytes: set the MTU of the network interface of "
+                        + name(group.host())
+                        + " to that value and recreate the networks, or give them driver_opts com.docker.network.driver.mtu: \""
+                        + passes + "\" in the compose file");
+    }
+
+    private Finding hangs(PathFailures group) {
+        return Finding.fail(
+                CHECK,
+                "UDP works between " + name(group.host()) + " and " + names(group.others()) + ", but TCP does not ("
+                        + group.paths().getFirst().streamProblem() + ")",
+                "network interfaces of virtual machines can write bad checksums into VXLAN packets; try this on "
+                        + name(group.host())
+                        + ": ethtool -K DEVICE tx-checksum-ip-generic off; or change the port for all nodes: swarm "
+                        + "update --data-path-port");
+    }
+
+    private Finding silent(PathFailures group) {
+        var host = name(group.host());
+        var others = names(group.others());
+        return Finding.fail(
+                "encrypted networks",
+                "no traffic passes between " + host + " and " + others + ": UDP port " + found.wireguardPort()
+                        + " is closed between them, or another program is using it",
+                "open the port on " + host + " to " + addresses(group.others()) + ", and on those nodes to "
+                        + host
+                        + ", in both the hosts' and the provider's firewalls; \"ss -ulpn\" shows which program is using "
+                        + "the port on a host; to change the port for all nodes: swarm update --wireguard-port");
+    }
+
+    private String addresses(Set<String> ids) {
+        return ids.stream()
+                .map(id -> Optional.ofNullable(nodes.get(id))
+                        .map(node -> node.description()
+                                .dataPath()
+                                .map(path -> path.address())
+                                .filter(address -> !address.isEmpty())
+                                .orElse(node.status().address().replaceAll(":[0-9]+$", "")))
+                        .orElse(id))
+                .sorted()
+                .collect(Collectors.joining(", "));
+    }
+
+    private String names(Set<String> ids) {
+        return ids.stream().map(this::name).sorted().collect(Collectors.joining(", "));
+    }
+
+    private String name(String id) {
+        return Optional.ofNullable(nodes.get(id))
+                .map(node -> node.description().hostname())
+                .orElse(id);
+    }
+}

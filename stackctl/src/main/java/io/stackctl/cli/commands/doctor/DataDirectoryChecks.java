@@ -1,0 +1,153 @@
+package io.stackctl.cli.commands.doctor;
+
+import io.stackctl.wire.tls.PemBlock;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermission;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/** Checks the daemon's data directory: its disk, its permissions and the node certificate. */
+public final class DataDirectoryChecks {
+    private static final String CHECK = "data folder";
+    private static final String WORKER = "OU=swarm-worker";
+    private static final String DAMAGED =
+            "restore the file from a copy; otherwise leave the swarm and join it again. Do that on a "
+                    + "manager only while another manager is the leader: if the last manager leaves, all cluster "
+                    + "state is lost";
+
+    private final Path directory;
+    private final Instant now;
+
+    public DataDirectoryChecks(Path directory, Instant now) {
+        this.directory = directory;
+        this.now = now;
+    }
+
+    public List<Finding> run() {
+        if (!Files.isReadable(directory) || !Files.isWritable(directory)) {
+            return List.of(Finding.warn(
+                    CHECK, directory + " is not accessible to this user", "run stackctl doctor as root to check it"));
+        }
+        var found = new ArrayList<Finding>();
+        try {
+            found.add(space(Files.getFileStore(directory).getUsableSpace()));
+            found.add(sync());
+        } catch (IOException failure) {
+            found.add(Finding.fail(
+                    CHECK,
+                    "cannot write to " + directory + ": " + failure.getMessage(),
+                    "check the disk that holds this directory"));
+        }
+        var key = directory.resolve("raft/key");
+        if (Files.exists(key)) {
+            found.add(secret(key));
+        }
+        var certificate = directory.resolve("certificates/swarm-node.pem");
+        if (Files.exists(certificate)) {
+            found.add(certificate(certificate));
+        }
+        return List.copyOf(found);
+    }
+
+    private Finding space(long free) {
+        var text = (free >> 20) + " MiB free for " + directory;
+        if (free < Limits.FREE_FAIL) {
+            return Finding.fail("disk space", text, "free up disk space: a node with a full disk gets no new tasks");
+        }
+        return free < Limits.FREE_WARN
+                ? Finding.warn("disk space", text, "free up disk space soon: a node with a full disk gets no new tasks")
+                : Finding.ok("disk space", text);
+    }
+
+    private Finding sync() throws IOException {
+        var file = Files.createTempFile(directory, ".doctor", "");
+        var took = new long[Limits.SYNCS];
+        try (var channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            for (int write = 0; write < took.length; write++) {
+                long began = System.nanoTime();
+                channel.write(ByteBuffer.wrap(new byte[4096]), 0);
+                channel.force(true);
+                took[write] = System.nanoTime() - began;
+            }
+        } finally {
+            Files.delete(file);
+        }
+        Arrays.sort(took);
+        var slow = Duration.ofNanos(took[took.length - 2]);
+        var text = "a write with fsync takes " + slow.toMillis() + " ms";
+        return slow.compareTo(Limits.SYNC_WARN) > 0
+                ? Finding.warn(
+                        "disk speed",
+                        text,
+                        "move " + directory + " to a faster disk: every change to the cluster waits for such a write")
+                : Finding.ok("disk speed", text);
+    }
+
+    private static Finding secret(Path key) {
+        try {
+            var allowed = Files.getPosixFilePermissions(key);
+            allowed.removeAll(List.of(PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE));
+            return allowed.isEmpty()
+                    ? Finding.ok("permissions", "only its owner can read the Raft log's encryption key")
+                    : Finding.fail("permissions", "other users can access " + key, "chmod 600 " + key);
+        } catch (IOException failure) {
+            return Finding.warn(
+                    "permissions", key + ": " + failure.getMessage(), "check the file's permissions manually");
+        }
+    }
+
+    private Finding certificate(Path file) {
+        try {
+            var first = PemBlock.read(Files.readString(file)).stream()
+                    .filter(block -> block.label().equals(PemBlock.CERTIFICATE))
+                    .findFirst();
+            if (first.isEmpty()) {
+                return Finding.fail("certificate", file + " contains no certificate", DAMAGED);
+            }
+            var encoded = new ByteArrayInputStream(first.get().bytes());
+            var own = (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(encoded);
+            boolean worker = own.getSubjectX500Principal().getName().contains(WORKER);
+            return certificate(own.getNotAfter().toInstant(), worker);
+        } catch (IOException | CertificateException | IllegalArgumentException damaged) {
+            return Finding.fail("certificate", "cannot read " + file + ": " + damaged.getMessage(), DAMAGED);
+        }
+    }
+
+    Finding certificate(Instant until, boolean worker) {
+        var left = Duration.between(now, until);
+        var text = "valid until " + until;
+        if (left.isNegative()) {
+            return Finding.fail("certificate", "expired at " + until, renewal(worker));
+        }
+        return left.compareTo(Limits.CERTIFICATE_WARN) < 0
+                ? Finding.warn(
+                        "certificate",
+                        text,
+                        "renewal is overdue, or the certificate lifetime is configured to be short; check the "
+                                + "daemon's log for the cause")
+                : Finding.ok("certificate", text);
+    }
+
+    /** Never advises leaving the swarm: a worker would lose its containers, and the last manager all cluster state. */
+    private static String renewal(boolean worker) {
+        return worker
+                ? "get a token with `stackctl swarm join-token worker`, then run on this node: stackctl swarm "
+                        + "join --token TOKEN MANAGER:2377. The node keeps its identity and its containers"
+                : "keep the daemon running: this manager issues itself a new certificate (if it is locked, "
+                        + "after `stackctl swarm unlock`). With an external CA, get a token with `stackctl swarm "
+                        + "join-token manager`, then run on this node: stackctl swarm join --token TOKEN MANAGER:2377. "
+                        + "Do not leave the swarm: if the last manager leaves, all cluster state is lost";
+    }
+}

@@ -1,0 +1,30 @@
+package io.stackctl.cli.commands.doctor;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Recommends the settings that keep disks from filling up, which are off in an upgraded cluster. */
+public final class DiskGrowthChecks {
+    private static final String CHECK = "disk growth";
+
+    private DiskGrowthChecks() {}
+
+    /** A setting is empty until all managers have it. */
+    public static List<Finding> of(Optional<Boolean> logRotation, Optional<Boolean> imageCleanup) {
+        var found = new ArrayList<Finding>();
+        if (!logRotation.orElse(true)) {
+            found.add(Finding.warn(
+                    CHECK,
+                    "task logs grow without limit, unless the service or the engine configures logging",
+                    "rotate the logs of new tasks, which restarts nothing: stackctl swarm update --log-rotation"));
+        }
+        if (!imageCleanup.orElse(true)) {
+            found.add(Finding.warn(
+                    CHECK,
+                    "nodes never remove the images that they pull",
+                    "remove unused images when disk space is low: stackctl swarm update --image-cleanup"));
+        }
+        return found;
+    }
+}

@@ -1,0 +1,291 @@
+package io.stackctl.cli.commands.doctor;
+
+import io.stackctl.cli.client.ClusterClient;
+import io.stackctl.cli.client.Responses;
+import io.stackctl.cli.client.Responses.DaemonStatus;
+import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.client.connection.DaemonHint;
+import io.stackctl.cli.client.connection.HostAddress;
+import io.stackctl.cli.client.state.NetworkState;
+import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.CommandException;
+import io.stackctl.cli.framework.ExitCode;
+import io.stackctl.cli.framework.FormatOptions;
+import io.stackctl.cli.framework.Limits;
+import io.stackctl.cli.framework.TerminalWidth;
+import io.stackctl.cli.listing.TaskRows;
+import io.stackctl.cli.output.Listing;
+import io.stackctl.wire.Build;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code stackctl doctor}. */
+@Command(
+        description = "Check the host, the daemon and the cluster, and suggest fixes",
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  stackctl doctor",
+            "  stackctl doctor -o json",
+            "",
+            "Exits with code 1 if a check fails, and with code 0 if there are only warnings. It changes "
+                    + "nothing. Run it as root on each node. On a terminal, it shows the problems and summarizes the other checks; in a pipe or with -o table, it prints a row for every check."
+        })
+public final class DoctorCommand implements Callable<Integer> {
+    private static final String ACCESS_REMEDY =
+            "the request was refused, which is not an outage; use a valid admin certificate, or run stackctl doctor as root on a manager";
+
+    private final CommandContext context;
+
+    @Mixin
+    private final FormatOptions format = new FormatOptions();
+
+    public DoctorCommand(CommandContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public Integer call() throws Exception {
+        var listing = new Listing(FindingRows.LAYOUT, format.output(), false);
+        var found = new ArrayList<Finding>();
+        try (var client = context.connect()) {
+            found.addAll(runChecks(client));
+        } catch (ClusterException failure) {
+            found.add(Finding.fail("daemon", String.valueOf(failure.getMessage()), remedy(failure)));
+        }
+        if (context.terminal().outIsTerminal() && !format.specified()) {
+            FindingSummary.lines(found, TerminalWidth.ofOutput(context)).forEach(context::printLine);
+        } else {
+            context.print(listing.print(found.stream().map(FindingRows::of).toList()));
+        }
+        boolean failed = found.stream().anyMatch(finding -> finding.level() == Finding.Level.FAIL);
+        return (failed ? ExitCode.ERROR : ExitCode.SUCCESS).number();
+    }
+
+    private String remedy(ClusterException failure) throws CommandException {
+        boolean local = context.host() instanceof HostAddress.Unix;
+        if (refused(failure)) {
+            return local ? "run stackctl doctor as root" : ACCESS_REMEDY;
+        }
+        return local ? "start the daemon: " + DaemonHint.ofThisHost().command() : "run stackctl doctor on that host";
+    }
+
+    private static boolean refused(ClusterException failure) {
+        return failure.reason() == ClusterException.Reason.REFUSED;
+    }
+
+    /** Only a missing response suggests an outage. Recovering a cluster that responds would remove its healthy managers. */
+    static Finding ofFailure(ClusterException failure) {
+        var message = String.valueOf(failure.getMessage());
+        return switch (failure.reason()) {
+            case TRY_AGAIN, TIMEOUT ->
+                Finding.fail(
+                        "managers",
+                        message,
+                        "restart the managers that are down; if they are permanently lost, see stackctl cluster recover --help");
+            case REFUSED -> Finding.fail("access", message, ACCESS_REMEDY);
+            case NO_DAEMON, UNREACHABLE, NO_CLUSTER, NOT_FOUND, CANNOT_BE_PLACED, LOCKED, STALE_PLAN, OTHER ->
+                Finding.fail("managers", message, "check the daemon's version and log, and run stackctl doctor again");
+        };
+    }
+
+    private List<Finding> runChecks(ClusterClient client)
+            throws CommandException, ClusterException, InterruptedException {
+        var status = client.status();
+        var found = new ArrayList<Finding>();
+        var daemon = new Build(status.version(), status.commit());
+        found.add(
+                daemon.agrees(Build.THIS)
+                        ? Finding.ok("daemon", "version " + daemon + ", process " + status.processId())
+                        : Finding.warn(
+                                "daemon",
+                                "version " + daemon + ", but the CLI is version " + Build.THIS,
+                                "restart the daemon after an upgrade"));
+        found.add(engine(status));
+        if (status.active() && !status.problem().isEmpty()) {
+            found.add(Finding.fail("this node", status.problem(), "correct this before the findings below"));
+        }
+        if (context.host() instanceof HostAddress.Unix) {
+            found.addAll(new KernelChecks(Path.of("/proc"), Path.of("/sys")).run(status.processId()));
+            found.addAll(routes(client, status));
+            found.addAll(new DataDirectoryChecks(
+                            Path.of(status.dataDirectory()), context.clock().instant())
+                    .run());
+        }
+        found.addAll(cluster(client, status));
+        return found;
+    }
+
+    private static List<Finding> routes(ClusterClient client, DaemonStatus status) throws InterruptedException {
+        if (!status.manager()) {
+            return List.of();
+        }
+        try {
+            return List.of(new RouteChecks(Path.of("/proc"), Path.of("/sys"))
+                    .run(client.swarm().cluster().addressPools()));
+        } catch (ClusterException reportedElsewhere) {
+            return List.of();
+        }
+    }
+
+    private static Finding engine(DaemonStatus status) {
+        var engine = status.engine();
+        return engine.problem().isEmpty()
+                ? Finding.ok("engine", "version " + engine.version() + " at " + engine.socket())
+                : Finding.fail(
+                        "engine",
+                        engine.problem(),
+                        "start Docker Engine, or specify its socket with stackd --docker-host");
+    }
+
+    private List<Finding> cluster(ClusterClient client, DaemonStatus status) throws InterruptedException {
+        if (status.locked()) {
+            return List.of(
+                    Finding.fail("cluster", "this manager is locked and starts no tasks", "stackctl swarm unlock"));
+        }
+        if (!status.active() && !status.problem().isEmpty()) {
+            return List.of(Finding.warn("cluster", status.problem(), "stackctl swarm leave, then swarm join"));
+        }
+        if (!status.active()) {
+            return List.of(
+                    Finding.warn("cluster", "this node is not part of a swarm", "stackctl swarm init, or swarm join"));
+        }
+        if (!status.manager()) {
+            return List.of(Finding.ok(
+                    "cluster", "this node is a worker; run stackctl doctor on a manager to check the cluster"));
+        }
+        if (status.swarm().isEmpty() && !status.problem().isEmpty()) {
+            // A manager on standby cannot check the cluster, and its problem is already listed.
+            return List.of();
+        }
+        try {
+            var nodes = client.nodes();
+            var found = new ArrayList<>(new ClusterChecks(nodes).run(ClusterChecks.Reach::byTcp));
+            boolean admin = nodes.grant().isAdmin();
+            if (admin) {
+                found.addAll(adminOnly("packets between containers", () -> connectivity(client, nodes)));
+            }
+            found.addAll(FilterChecks.of(nodes.nodes()));
+            var networks = client.networks().list();
+            found.addAll(OverlapChecks.of(nodes.nodes(), networks));
+            status.swarm()
+                    .ifPresent(swarm ->
+                            found.addAll(OverlapChecks.ofNeighborhoods(nodes.nodes(), networks, swarm.addressPools())));
+            if (admin) {
+                found.addAll(adminOnly(HostChecks.CHECK, () -> hosts(client, nodes, networks)));
+            }
+            found.addAll(AddressChecks.of(networks));
+            status.swarm()
+                    .ifPresent(swarm -> found.addAll(
+                            AddressChecks.ofPools(swarm.addressPools(), swarm.usedSubnets(), swarm.poolSubnets())));
+            found.addAll(Ipv6Checks.of(nodes.nodes(), networks));
+            status.swarm()
+                    .ifPresent(swarm -> found.addAll(DiskGrowthChecks.of(swarm.logRotation(), swarm.imageCleanup())));
+            var tasks = client.tasks(Optional.empty(), List.of());
+            found.addAll(VolumeChecks.of(tasks, status.swarm().flatMap(Responses.SwarmSettings::volumeFailover)));
+            found.addAll(TaskChecks.of(TaskRows.warnings(
+                    tasks,
+                    TaskRows.filters(List.of()),
+                    new TaskRows.Options(
+                            false, false, true, false, context.clock().instant()))));
+            if (admin) {
+                found.addAll(adminOnly("managers", () -> managers(client, nodes)));
+                found.addAll(adminOnly(
+                        "trust rules",
+                        () -> ifSupported(
+                                () -> TrustRuleChecks.of(client.trustRules().list()))));
+                found.addAll(adminOnly(
+                        "webhooks",
+                        () -> ifSupported(
+                                () -> WebhookChecks.of(client.webhooks().list()))));
+            } else {
+                found.add(Finding.warn(
+                        "access",
+                        "managers, connectivity, hosts and trust rules were not checked: this certificate has "
+                                + nodes.grant().text(),
+                        "run stackctl doctor as an admin"));
+            }
+            return found;
+        } catch (ClusterException failure) {
+            return List.of(ofFailure(failure));
+        }
+    }
+
+    private interface Check {
+        List<Finding> run() throws ClusterException, InterruptedException;
+    }
+
+    /** Older managers do not report the caller's role, so these checks can be refused although they were attempted. */
+    private static List<Finding> adminOnly(String name, Check check) throws ClusterException, InterruptedException {
+        try {
+            return check.run();
+        } catch (ClusterException failure) {
+            if (!refused(failure)) {
+                throw failure;
+            }
+            return List.of(Finding.warn(name, "not checked: " + failure.getMessage(), ACCESS_REMEDY));
+        }
+    }
+
+    private static List<Finding> managers(ClusterClient client, Responses.Nodes nodes)
+            throws ClusterException, InterruptedException {
+        var before = client.swarm().diagnose();
+        TimeUnit.NANOSECONDS.sleep(Limits.DIAGNOSIS_SAMPLE_INTERVAL.toNanos());
+        return new ManagerChecks(nodes, before, client.swarm().diagnose()).run();
+    }
+
+    private static List<Finding> ifSupported(Check check) throws ClusterException, InterruptedException {
+        try {
+            return check.run();
+        } catch (ClusterException failure) {
+            // A manager that predates a feature lacks its call, and has nothing to check.
+            if (failure.reason() != ClusterException.Reason.NO_CLUSTER) {
+                throw failure;
+            }
+            return List.of();
+        }
+    }
+
+    /** Runs the connectivity check, which older managers do not support. */
+    private static List<Finding> connectivity(ClusterClient client, Responses.Nodes nodes)
+            throws ClusterException, InterruptedException {
+        if (nodes.nodes().size() < 2) {
+            return List.of();
+        }
+        try {
+            return new ConnectivityChecks(nodes.nodes(), client.swarm().probe()).run();
+        } catch (ClusterException failure) {
+            if (refused(failure)) {
+                throw failure;
+            }
+            return List.of(Finding.warn(
+                    "packets between containers",
+                    "the managers could not run the connectivity check: " + failure.getMessage(),
+                    "upgrade the managers, or run stackctl doctor again"));
+        }
+    }
+
+    private static List<Finding> hosts(ClusterClient client, Responses.Nodes nodes, List<NetworkState> networks)
+            throws ClusterException, InterruptedException {
+        try {
+            var probed = client.swarm().probeHosts();
+            var found =
+                    new ArrayList<>(HostChecks.of(probed.hosts(), nodes.nodes().size()));
+            probed.dataPathRange().ifPresent(range -> found.add(OverlapChecks.ofRange(range, nodes.nodes(), networks)));
+            return found;
+        } catch (ClusterException failure) {
+            if (refused(failure)) {
+                throw failure;
+            }
+            return List.of(Finding.warn(
+                    HostChecks.CHECK,
+                    "the managers could not query the nodes: " + failure.getMessage(),
+                    "upgrade the managers, or run stackctl doctor again"));
+        }
+    }
+}

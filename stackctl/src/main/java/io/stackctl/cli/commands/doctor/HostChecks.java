@@ -1,0 +1,52 @@
+package io.stackctl.cli.commands.doctor;
+
+import io.stackctl.cli.client.state.NodeHosts;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Checks the cluster's hosts for anything that blocks connections to containers. */
+public final class HostChecks {
+    /** The name of this check in the findings. */
+    public static final String CHECK = "ports and firewalls";
+
+    private HostChecks() {}
+
+    /** Checks the {@code hosts} that responded, out of {@code nodes} nodes in total. */
+    public static List<Finding> of(List<NodeHosts.Host> hosts, int nodes) {
+        var found = new ArrayList<Finding>();
+        for (var host : hosts) {
+            host.taken()
+                    .forEach(port -> found.add(Finding.warn(
+                            CHECK,
+                            "on " + host.name() + ", published " + port,
+                            "that program keeps the port, so no task of the service starts on that node: stop the "
+                                    + "program, or publish another port")));
+            host.dropping()
+                    .forEach(chain -> found.add(Finding.warn(
+                            CHECK,
+                            "on " + host.name() + ", " + chain,
+                            "insert this as the first rule of that chain: " + host.acceptRule())));
+            host.closeWait()
+                    .filter(time -> time.compareTo(Limits.CLOSE_WAIT) < 0)
+                    .ifPresent(time -> found.add(Finding.warn(
+                            CHECK,
+                            "the kernel of " + host.name()
+                                    + " does not support per-connection timeouts: a client that half-closes its connection loses "
+                                    + "any response that takes longer than " + time.toSeconds() + " s",
+                            "run on that node: sysctl net.netfilter.nf_conntrack_tcp_timeout_close_wait="
+                                    + Limits.CLOSE_WAIT.toSeconds())));
+            host.connectionsRefused()
+                    .ifPresent(text -> found.add(Finding.warn(
+                            CHECK,
+                            "on " + host.name()
+                                    + ", connections cannot be moved away from tasks that have left the load balancer: "
+                                    + text,
+                            "run on that node: modprobe nf_conntrack_netlink")));
+        }
+        return found.isEmpty()
+                ? List.of(Finding.ok(
+                        CHECK,
+                        hosts.size() + " of " + nodes + " nodes checked; no port conflicts or blocking rules found"))
+                : found;
+    }
+}

@@ -1,0 +1,148 @@
+package io.stackctl.cli.commands.doctor;
+
+import io.stackctl.cli.client.state.NetworkState;
+import io.stackctl.cluster.Node;
+import io.stackctl.spec.Ipv4Address;
+import io.stackctl.spec.Subnet;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Checks for container networks that overlap the nodes' own addresses or routes. */
+public final class OverlapChecks {
+    private static final String CHECK = "subnets";
+    private static final String RANGE = "addresses between nodes";
+    private static final int NAMED = 5;
+
+    /** The usual prefix length of a cloud network. */
+    private static final int NEIGHBORHOOD = 16;
+
+    private OverlapChecks() {}
+
+    private record Users(TreeSet<String> networks, TreeSet<String> nodes) {
+        Users() {
+            this(new TreeSet<>(), new TreeSet<>());
+        }
+    }
+
+    public static List<Finding> of(List<Node> nodes, List<NetworkState> networks) {
+        var found = new ArrayList<Finding>();
+        var routes = new TreeMap<Subnet, Users>();
+        for (var network : networks) {
+            Subnet.parse(network.subnet())
+                    .ifPresent(subnet -> nodes.forEach(node -> check(network.name(), subnet, node, found, routes)));
+        }
+        routes.forEach((route, users) -> found.add(Finding.warn(
+                CHECK,
+                "%s %s %s, to which %s %s"
+                        .formatted(
+                                names(users.networks),
+                                users.networks.size() == 1 ? "overlaps" : "overlap",
+                                route,
+                                names(users.nodes),
+                                users.nodes.size() == 1 ? "has a route" : "have a route"),
+                "nodes that have the network cannot reach the hosts in that range: remove the stack and "
+                        + "deploy it again, so that the cluster picks a free subnet if there is one, or set a subnet "
+                        + "(ipam in the compose file)")));
+        return found.isEmpty()
+                ? List.of(Finding.ok(CHECK, "no network overlaps a node's own addresses or routes"))
+                : found;
+    }
+
+    /**
+     * Finds networks in the /16 around a node's address, which were allocated before the node joined or by an earlier
+     * version. A pool within that range was chosen by the operator.
+     */
+    public static List<Finding> ofNeighborhoods(List<Node> nodes, List<NetworkState> networks, List<String> pools) {
+        var wide = pools.stream()
+                .flatMap(pool -> Subnet.parse(pool).stream())
+                .filter(pool -> pool.prefix() < NEIGHBORHOOD)
+                .toList();
+        var subnets = new TreeMap<String, Subnet>();
+        networks.forEach(network -> Subnet.parse(network.subnet())
+                .filter(subnet -> wide.stream().anyMatch(subnet::overlaps))
+                .ifPresent(subnet -> subnets.put(network.name(), subnet)));
+        var ranges = new TreeMap<Subnet, Users>();
+        for (var node : nodes) {
+            Ipv4Address.parse(node.status().address().replaceFirst(":.*", ""))
+                    .map(address -> new Subnet(address, NEIGHBORHOOD))
+                    .ifPresent(range -> subnets.forEach((name, subnet) -> {
+                        // An overlap with a route has its own finding.
+                        if (range.overlaps(subnet)
+                                && node.description()
+                                        .networks()
+                                        .routeInto(subnet)
+                                        .isEmpty()) {
+                            var users = ranges.computeIfAbsent(range, _ -> new Users());
+                            users.networks.add(name);
+                            users.nodes.add(node.description().hostname());
+                        }
+                    }));
+        }
+        return ranges.entrySet().stream()
+                .map(
+                        entry -> Finding.warn(
+                                CHECK,
+                                "%s, the range around the address of %s, contains %s"
+                                        .formatted(
+                                                entry.getKey(),
+                                                names(entry.getValue().nodes),
+                                                names(entry.getValue().networks)),
+                                "if your cloud network or LAN has other hosts in those subnets, the nodes cannot reach them: remove "
+                                        + "the stack and deploy it again, so that the cluster picks a subnet outside that range"))
+                .toList();
+    }
+
+    /** Checks {@code range}, from which nodes get their node-to-node addresses. */
+    public static Finding ofRange(Subnet range, List<Node> nodes, List<NetworkState> networks) {
+        var users = new ArrayList<String>();
+        for (var node : nodes) {
+            var hostNetworks = node.description().networks();
+            hostNetworks
+                    .addressIn(range)
+                    .map(own -> " has " + own)
+                    .or(() -> hostNetworks.routeInto(range).map(route -> " has a route to " + route))
+                    .ifPresent(use -> users.add(node.description().hostname() + use));
+        }
+        for (var network : networks) {
+            Subnet.parse(network.subnet())
+                    .filter(range::overlaps)
+                    .ifPresent(subnet -> users.add("network " + network.name() + " has " + subnet));
+        }
+        return users.isEmpty()
+                ? Finding.ok(RANGE, "nothing else uses " + range)
+                : Finding.warn(
+                        RANGE,
+                        range + " is in use: " + names(users),
+                        "choose an unused range: stackctl swarm update --data-path-range RANGE");
+    }
+
+    private static void check(
+            String network, Subnet subnet, Node node, List<Finding> found, Map<Subnet, Users> routes) {
+        var host = node.description().hostname();
+        var own = node.description().networks().addressIn(subnet);
+        if (own.isPresent()) {
+            found.add(
+                    Finding.fail(
+                            CHECK,
+                            "network " + network + " (" + subnet + ") contains the address " + own.get() + " of "
+                                    + host,
+                            "nodes that have the network cannot reach " + host
+                                    + " at that address: remove the stack and deploy it again with another subnet (ipam in the compose file)"));
+            return;
+        }
+        node.description().networks().routeInto(subnet).ifPresent(route -> {
+            var users = routes.computeIfAbsent(route, _ -> new Users());
+            users.networks.add(network);
+            users.nodes.add(host);
+        });
+    }
+
+    static String names(Collection<String> all) {
+        var first = all.stream().limit(NAMED).toList();
+        return String.join(", ", first) + (all.size() > NAMED ? " and " + (all.size() - NAMED) + " more" : "");
+    }
+}

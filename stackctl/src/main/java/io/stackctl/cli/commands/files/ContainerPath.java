@@ -1,0 +1,54 @@
+package io.stackctl.cli.commands.files;
+
+import java.util.Optional;
+
+/**
+ * A path in a task's container.
+ *
+ * @param target the service or task as the user specified it
+ * @param contents whether the path ended with {@code /.}, which selects a directory's contents instead of the directory
+ *     itself
+ */
+record ContainerPath(String target, String path, boolean contents) {
+    private static final String CONTENTS = "/.";
+
+    /** Parses {@code SERVICE:PATH}. Returns empty for a local path, which may contain a colon after a slash. */
+    static Optional<ContainerPath> parse(String text) {
+        int colon = text.indexOf(':');
+        if (colon <= 0 || text.startsWith(".") || text.lastIndexOf('/', colon) >= 0) {
+            return Optional.empty();
+        }
+        var path = text.substring(colon + 1);
+        // As in Docker, a relative path starts at the container's root.
+        var whole = path.startsWith("/") ? path : "/" + path;
+        boolean contents = whole.endsWith(CONTENTS);
+        return Optional.of(new ContainerPath(
+                text.substring(0, colon),
+                contents ? whole.substring(0, Math.max(1, whole.length() - CONTENTS.length())) : whole,
+                contents));
+    }
+
+    /** Returns the path without trailing slashes. */
+    String directory() {
+        var end = path.replaceAll("/+$", "");
+        return end.isEmpty() ? "/" : end;
+    }
+
+    boolean endsWithSlash() {
+        return path.length() > 1 && path.endsWith("/");
+    }
+
+    String name() {
+        return directory().substring(directory().lastIndexOf('/') + 1);
+    }
+
+    String parent() {
+        var before = directory().substring(0, directory().lastIndexOf('/') + 1);
+        return before.isEmpty() ? "/" : before;
+    }
+
+    @Override
+    public String toString() {
+        return target + ":" + path + (contents ? CONTENTS : "");
+    }
+}

@@ -1,0 +1,75 @@
+package io.stackctl.cli.commands.image;
+
+import io.stackctl.cli.client.state.ImageState;
+import io.stackctl.cli.listing.Filters;
+import io.stackctl.cli.listing.RowBuilder;
+import io.stackctl.cli.output.Layout;
+import io.stackctl.cli.output.NaturalOrder;
+import io.stackctl.template.Value;
+import io.stackctl.text.ByteSizes;
+import java.util.Comparator;
+import java.util.List;
+
+/** The output of {@code stackctl image ls}. */
+public final class ImageRows {
+    public static final Layout LAYOUT = Layout.of(
+            "{{.Name}}\t{{.ID}}\t{{.Stack}}\t{{.Tagged}}\t{{.Platforms}}\t{{.Size}}\t{{.Copies}}\t{{.Services}}",
+            "{{.Reference}}",
+            "name: {{.Name}}\nid: {{.ID}}\nstack: {{.Stack}}\nsize: {{.Size}}\n",
+            "Name",
+            "NAME",
+            "ID",
+            "IMAGE ID",
+            "Stack",
+            "STACK",
+            "Tagged",
+            "TAGGED",
+            "Platforms",
+            "PLATFORMS",
+            "Size",
+            "SIZE",
+            "Copies",
+            "COPIES",
+            "Services",
+            "USED BY",
+            "Reference",
+            "REFERENCE",
+            "PushedAt",
+            "PUSHED AT");
+
+    private static final int SHORT_ID = 12;
+
+    private ImageRows() {}
+
+    public static Filters filters(List<String> flags) {
+        return Filters.parse(flags, "name", "service", "stack");
+    }
+
+    /** Sorted by name, and then newest first. */
+    public static List<Value.Struct> of(List<ImageState> images, Filters filters) {
+        return images.stream()
+                .filter(image -> filters.any("name", image.name()::contains)
+                        && filters.any("service", image.services()::contains)
+                        && filters.any("stack", image.stack()::equals))
+                .sorted(NaturalOrder.by(ImageState::name)
+                        .thenComparing(ImageState::pushedAt, Comparator.reverseOrder()))
+                .map(ImageRows::row)
+                .toList();
+    }
+
+    private static Value.Struct row(ImageState image) {
+        var id = image.reference().substring(image.reference().lastIndexOf(':') + 1);
+        return new RowBuilder()
+                .put("Name", image.name())
+                .put("ID", id.substring(0, Math.min(SHORT_ID, id.length())))
+                .put("Stack", image.stack())
+                .put("Tagged", image.tagged() ? "yes" : "no")
+                .put("Platforms", String.join(",", image.platforms()))
+                .put("Size", ByteSizes.rounded(image.size(), 1))
+                .put("Copies", image.copies() + "/" + image.managers())
+                .put("Services", String.join(",", image.services()))
+                .put("Reference", image.reference())
+                .put("PushedAt", image.pushedAt().toString())
+                .row();
+    }
+}

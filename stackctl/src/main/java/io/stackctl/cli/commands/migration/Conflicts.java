@@ -1,0 +1,35 @@
+package io.stackctl.cli.commands.migration;
+
+import io.stackctl.spec.MountSpec;
+import io.stackctl.spec.ServiceSpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Finds the ports and storage that the old and the new stack cannot use at the same time, since both run on the same
+ * hosts. For example, two databases writing to one volume would corrupt it.
+ */
+final class Conflicts {
+    /** The engine's socket can be shared. */
+    private static final Set<String> SOCKETS = Set.of("/var/run/docker.sock", "/run/docker.sock");
+
+    private Conflicts() {}
+
+    static List<String> of(List<ServiceSpec> services) {
+        var found = new ArrayList<String>();
+        for (var service : services) {
+            service.ports().forEach(port -> port.published().ifPresent(published -> found.add("port " + published)));
+            for (var mount : service.container().mounts()) {
+                if (mount instanceof MountSpec.Volume volume && volume.name().isPresent() && !volume.readOnly()) {
+                    found.add("volume " + volume.name().get());
+                } else if (mount instanceof MountSpec.Bind bind
+                        && !bind.readOnly()
+                        && !SOCKETS.contains(bind.source())) {
+                    found.add("directory " + bind.source());
+                }
+            }
+        }
+        return found.stream().distinct().toList();
+    }
+}

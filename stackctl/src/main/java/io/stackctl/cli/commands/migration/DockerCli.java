@@ -1,0 +1,107 @@
+package io.stackctl.cli.commands.migration;
+
+import io.stackctl.cli.framework.CommandException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Runs the docker CLI, which supports every way to reach a swarm: sockets, ssh, TLS and contexts. */
+final class DockerCli {
+    private final List<String> where;
+    private final Map<String, String> environment;
+
+    /** {@code swarm} is an address such as {@code unix:///var/run/docker.sock}, or the name of a Docker context. */
+    DockerCli(String swarm, Map<String, String> environment) {
+        this.where = List.of(swarm.contains("://") ? "--host" : "--context", swarm);
+        this.environment = environment;
+    }
+
+    String text(String... arguments) throws CommandException, InterruptedException {
+        return new String(bytes(List.of(arguments)), StandardCharsets.UTF_8).strip();
+    }
+
+    List<String> lines(String... arguments) throws CommandException, InterruptedException {
+        return text(arguments).lines().filter(line -> !line.isBlank()).toList();
+    }
+
+    JsonNode json(String... arguments) throws CommandException, InterruptedException {
+        try {
+            return JsonMapper.shared().readTree(bytes(List.of(arguments)));
+        } catch (JacksonException e) {
+            throw CommandException.error(
+                    "docker " + arguments[0] + " did not return valid JSON: " + e.getOriginalMessage());
+        }
+    }
+
+    /** Inspects all objects of a kind. {@code filters} are extra arguments for {@code ls}. */
+    List<JsonNode> all(String kind, String... filters) throws CommandException, InterruptedException {
+        var ids = lines(Stream.concat(Stream.of(kind, "ls", "--quiet"), Stream.of(filters))
+                .toArray(String[]::new));
+        var found = new ArrayList<JsonNode>();
+        for (int from = 0; from < ids.size(); from += Limits.INSPECTED) {
+            var some = ids.subList(from, Math.min(from + Limits.INSPECTED, ids.size()));
+            json(Stream.concat(Stream.of(kind, "inspect"), some.stream()).toArray(String[]::new))
+                    .forEach(found::add);
+        }
+        return List.copyOf(found);
+    }
+
+    /** Runs docker and returns its standard output, which is kept only in memory. */
+    byte[] bytes(List<String> arguments) throws CommandException, InterruptedException {
+        var command = new ArrayList<>(List.of("docker"));
+        command.addAll(where);
+        command.addAll(arguments);
+        var builder = new ProcessBuilder(command);
+        builder.environment().putAll(environment);
+        // Docker rejects these variables in combination with --host or --context.
+        builder.environment().keySet().removeAll(List.of("DOCKER_HOST", "DOCKER_CONTEXT"));
+        var name = "docker " + String.join(" ", arguments.subList(0, Math.min(2, arguments.size())));
+        try {
+            var process = builder.start();
+            try {
+                process.getOutputStream().close();
+                var output = reader(process.getInputStream(), Limits.OUTPUT_BYTES);
+                var errors = reader(process.getErrorStream(), Limits.ERROR_BYTES);
+                var read = output.get(Limits.CALL.toSeconds(), TimeUnit.SECONDS);
+                var bytes = errors.get(Limits.CALL.toSeconds(), TimeUnit.SECONDS);
+                if (process.waitFor() != 0) {
+                    throw CommandException.error(name + ": " + new String(bytes, StandardCharsets.UTF_8).strip());
+                }
+                return read;
+            } finally {
+                process.destroyForcibly();
+            }
+        } catch (IOException missing) {
+            throw CommandException.error(
+                    "cannot run docker, which is needed to reach the old swarm: install the Docker CLI on this host");
+        } catch (TimeoutException late) {
+            throw CommandException.error(name + ": no response within " + Limits.CALL.toSeconds() + " s");
+        } catch (ExecutionException failure) {
+            var cause = failure.getCause() == null ? failure : failure.getCause();
+            throw CommandException.error(name + ": " + cause.getMessage());
+        }
+    }
+
+    private static FutureTask<byte[]> reader(InputStream stream, int limit) {
+        var task = new FutureTask<>(() -> {
+            var read = stream.readNBytes(limit);
+            if (stream.read() >= 0) {
+                throw new IOException("output exceeds " + limit + " bytes");
+            }
+            return read;
+        });
+        Thread.ofVirtual().name("docker-output").start(task);
+        return task;
+    }
+}

@@ -1,0 +1,26 @@
+package io.stackctl.cli.commands.migration;
+
+import java.time.Duration;
+
+/** Timeouts and size limits for calls to the old swarm. */
+final class Limits {
+    private Limits() {}
+
+    /** The timeout of one docker command. */
+    static final Duration CALL = Duration.ofSeconds(60);
+
+    /** The interval for polling whether tasks have started or stopped. */
+    static final Duration POLL_INTERVAL = Duration.ofMillis(250);
+
+    /** The startup timeout of the task that reads secrets, whose image may have to be pulled. */
+    static final Duration SECRET_TASK = Duration.ofMinutes(2);
+
+    /** The number of objects inspected per command. */
+    static final int INSPECTED = 100;
+
+    /** The maximum size of a command's output in bytes, enough for a hundred maximum-size configs in base64. */
+    static final int OUTPUT_BYTES = 160 << 20;
+
+    /** The maximum size of a command's error output, in bytes. */
+    static final int ERROR_BYTES = 1 << 20;
+}

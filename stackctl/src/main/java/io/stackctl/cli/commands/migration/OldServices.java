@@ -1,0 +1,91 @@
+package io.stackctl.cli.commands.migration;
+
+import io.stackctl.cli.framework.CommandException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/** Stops a stack's services in the old swarm in such a way that one command restarts them. */
+final class OldServices {
+    /** The label that marks a stopped service as migrated. */
+    private static final String MOVED = "io.stackctl.moved";
+
+    /** Task states in which a container may still be running or about to start. */
+    private static final List<String> ALIVE =
+            List.of("New", "Allocated", "Pending", "Assigned", "Accepted", "Preparing", "Ready", "Starting", "Running");
+
+    private final DockerCli docker;
+    private final List<JsonNode> services;
+
+    OldServices(OldSwarm swarm, String stack) {
+        this.docker = swarm.docker();
+        this.services = swarm.servicesOf(stack);
+    }
+
+    /** Returns whether an import has already stopped any of the services. */
+    boolean haveMoved() {
+        return services.stream().anyMatch(OldServices::hasMoved);
+    }
+
+    private static boolean hasMoved(JsonNode service) {
+        return OldSwarm.labels(service).containsKey(MOVED);
+    }
+
+    /** Stops the services and waits until none of their containers is running. */
+    void stop(Optional<Duration> limit) throws CommandException, InterruptedException {
+        for (var service : services) {
+            if (!hasMoved(service)) {
+                var command = new ArrayList<>(List.of("service", "update", "--detach", "--label-add", MOVED + "=true"));
+                command.addAll(nowhere(service));
+                command.add(OldSwarm.name(service));
+                var _ = docker.bytes(command);
+            }
+        }
+        long started = System.nanoTime();
+        while (true) {
+            var running = running();
+            if (running.isEmpty()) {
+                return;
+            }
+            if (limit.isPresent() && System.nanoTime() - started > limit.get().toNanos()) {
+                throw CommandException.error("the old swarm is still running " + String.join(", ", running) + " after "
+                        + limit.get().toSeconds() + " s");
+            }
+            TimeUnit.NANOSECONDS.sleep(Limits.POLL_INTERVAL.toNanos());
+        }
+    }
+
+    /** Returns the update flags that remove all of a service's tasks. A job has already run and needs none. */
+    private static List<String> nowhere(JsonNode service) {
+        var mode = service.path("Spec").path("Mode");
+        if (mode.has("Replicated")) {
+            return List.of("--replicas", "0");
+        }
+        return mode.has("Global") ? List.of("--constraint-add", "node.labels." + MOVED + "==true") : List.of();
+    }
+
+    private List<String> running() throws CommandException, InterruptedException {
+        var names = services.stream().map(OldSwarm::name);
+        var command = Stream.concat(
+                Stream.of("service", "ps", "--format", "{{.CurrentState}} {{.Name}} on {{.Node}}"), names);
+        return docker.lines(command.toArray(String[]::new)).stream()
+                .filter(line -> ALIVE.stream().anyMatch(state -> line.startsWith(state + " ")))
+                .map(line -> line.substring(line.indexOf(" ago ") < 0 ? 0 : line.indexOf(" ago ") + " ago ".length()))
+                .toList();
+    }
+
+    /** Restores the services to their state before {@link #stop}. */
+    void startAgain() throws CommandException, InterruptedException {
+        for (var service : services) {
+            var name = OldSwarm.name(service);
+            var now = docker.json("service", "inspect", name).path(0);
+            if (hasMoved(now)) {
+                var _ = docker.text("service", "rollback", "--detach", name);
+            }
+        }
+    }
+}

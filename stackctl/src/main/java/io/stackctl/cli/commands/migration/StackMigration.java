@@ -1,0 +1,149 @@
+package io.stackctl.cli.commands.migration;
+
+import io.stackctl.cli.client.ClusterClient;
+import io.stackctl.cli.client.Requests;
+import io.stackctl.cli.client.StackLock;
+import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.client.state.ContentKind;
+import io.stackctl.cli.commands.stack.RemovalWait;
+import io.stackctl.cli.compose.StackInput;
+import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.CommandException;
+import io.stackctl.cli.framework.ExitCode;
+import io.stackctl.cli.framework.Interruption;
+import io.stackctl.cli.progress.Expectation;
+import io.stackctl.cli.wait.AwaitedStack;
+import io.stackctl.cli.wait.DeployWait;
+import io.stackctl.cli.wait.WaitOptions;
+import io.stackctl.cluster.Bytes;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Migrates one stack. Everything is prepared while the old stack is running. The old stack is stopped after the new
+ * stack has started if both can run together, and just before if they would conflict over a port or volume. If the new
+ * stack fails, it is removed and the old stack is restarted.
+ */
+final class StackMigration {
+    private final CommandContext context;
+    private final ClusterClient client;
+    private final OldSwarm swarm;
+    private final String stack;
+    private final OldServices old;
+    private final WaitOptions wait;
+
+    StackMigration(CommandContext context, ClusterClient client, OldSwarm swarm, String stack, WaitOptions wait) {
+        this.context = context;
+        this.client = client;
+        this.swarm = swarm;
+        this.stack = stack;
+        this.old = new OldServices(swarm, stack);
+        this.wait = wait;
+    }
+
+    /** {@code logins} holds registry credentials; {@code images} holds candidates for the task that reads secrets. */
+    ExitCode run(ImportedStack imported, SortedMap<String, String> logins, List<String> images)
+            throws CommandException, ClusterException, InterruptedException {
+        if (!imported.secrets().isEmpty()) {
+            context.printNotice(stack + ": reading " + imported.secrets().size() + " secrets from the old swarm");
+        }
+        var secrets = SecretTask.read(swarm, imported.secrets(), images);
+        share(imported, secrets);
+        var whole = StackReader.read(swarm, stack, ExistingObjects.in(client));
+        secrets.keySet().retainAll(whole.secrets().keySet());
+        var request = StackRequest.of(context, whole, secrets, logins);
+        // Fails if the stack cannot be scheduled, before any running service is affected.
+        var _ = client.plan(request);
+        try (var lock = lock()) {
+            return takeOver(request, lock, whole.conflicts());
+        }
+    }
+
+    private StackLock lock() throws ClusterException, InterruptedException {
+        return client.lock(
+                List.of(stack),
+                StackInput.author(context),
+                "import",
+                io.stackctl.cli.framework.Limits.LOCK_WAIT,
+                holder -> context.printNotice("waiting: " + holder));
+    }
+
+    /** Creates the objects that several stacks share. As in the old swarm, no stack owns them. */
+    private void share(ImportedStack imported, SortedMap<String, Bytes> secrets)
+            throws ClusterException, InterruptedException {
+        for (var network : imported.sharedNetworks()) {
+            client.networks().create(network).warnings().forEach(context::printNotice);
+        }
+        for (var config : imported.configs().values()) {
+            if (imported.shared().contains(config.name())) {
+                var _ = client.create(ContentKind.CONFIG, config);
+            }
+        }
+        for (var secret : secrets.entrySet()) {
+            var name = secret.getKey();
+            if (imported.shared().contains(name)) {
+                var labels = OldSwarm.named(swarm.secrets(), name)
+                        .map(OldSwarm::labels)
+                        .orElseGet(TreeMap::new);
+                var _ = client.create(ContentKind.SECRET, new Requests.Content(name, labels, secret.getValue(), ""));
+            }
+        }
+    }
+
+    private ExitCode takeOver(Requests.Deploy request, StackLock lock, List<String> conflicts)
+            throws CommandException, ClusterException, InterruptedException {
+        boolean stopFirst = !conflicts.isEmpty();
+        boolean moved = false;
+        try (var _ = new Interruption(this::interrupted)) {
+            if (stopFirst) {
+                context.printNotice(stack + ": stopping the old stack first, because both stacks need "
+                        + String.join(", ", conflicts));
+                old.stop(wait.limit());
+            }
+            var deployed = client.deploy(request, lock);
+            deployed.warnings().forEach(warning -> context.printNotice("WARNING: " + warning));
+            var printer = wait.printer(context, stack);
+            var code = new DeployWait(
+                            context, client, new AwaitedStack(stack), Expectation.of(deployed), printer, wait.limit())
+                    .run();
+            moved = code == ExitCode.SUCCESS;
+            if (moved && !stopFirst) {
+                old.stop(wait.limit());
+            }
+            return code;
+        } finally {
+            if (!moved) {
+                context.printNotice(stack + ": rolling back to the old stack");
+                back(lock);
+            }
+        }
+    }
+
+    private void interrupted() {
+        context.terminal()
+                .err()
+                .println("\ninterrupted: " + stack
+                        + " may be stopped in the old swarm. To restart it there, run the same command with --back "
+                        + "instead of --deploy");
+    }
+
+    /** Undoes the migration: removes the stack from this cluster and restarts the old stack. */
+    void back() throws CommandException, ClusterException, InterruptedException {
+        try (var lock = lock()) {
+            back(lock);
+        }
+    }
+
+    private void back(StackLock lock) throws CommandException, ClusterException, InterruptedException {
+        var removed = client.removeStacks(List.of(stack), lock);
+        if (removed.notFound().isEmpty()) {
+            var code = new RemovalWait(context, client, wait).run(List.of(stack), removed.revision());
+            if (code != ExitCode.SUCCESS) {
+                throw CommandException.error(
+                        "stack " + stack + " is still running in this cluster, so the old stack was not restarted");
+            }
+        }
+        old.startAgain();
+    }
+}

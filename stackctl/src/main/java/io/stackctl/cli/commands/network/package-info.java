@@ -1,0 +1,5 @@
+/** Commands for networks. */
+@NullMarked
+package io.stackctl.cli.commands.network;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,115 @@
+package io.stackctl.cli.commands.node;
+
+import io.stackctl.cli.client.ClusterClient;
+import io.stackctl.cli.client.Responses;
+import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.ExitCode;
+import io.stackctl.cli.framework.Limits;
+import io.stackctl.cli.output.Durations;
+import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.Task;
+import io.stackctl.schedule.Place;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+/** Waits until a node has no more tasks. A node that is down is not waited for. */
+final class DrainWait {
+    private final CommandContext context;
+    private final ClusterClient client;
+    private final Optional<Duration> limit;
+    private final long started = System.nanoTime();
+
+    /** An empty {@code limit} waits indefinitely. */
+    DrainWait(CommandContext context, ClusterClient client, Optional<Duration> limit) {
+        this.context = context;
+        this.client = client;
+        this.limit = limit;
+    }
+
+    /** {@code name} is the node as the user specified it. */
+    ExitCode run(NodeId node, String name) throws ClusterException, InterruptedException {
+        var message = "";
+        while (true) {
+            var listed = client.tasksOn(List.of(node.value()));
+            var left = left(listed, node);
+            if (left.isEmpty()) {
+                return ExitCode.SUCCESS;
+            }
+            if (isDown(listed, node)) {
+                context.printNotice(name
+                        + " is down, so stackctl is not waiting for it; the cluster reschedules its tasks on other nodes: "
+                        + left);
+                return ExitCode.SUCCESS;
+            }
+            var pinned = pinned(node);
+            if (!pinned.isEmpty()) {
+                context.printNotice(name + " keeps running tasks that cannot leave without their data:");
+                pinned.forEach(line -> context.printNotice("  " + line));
+                return ExitCode.CANNOT_BE_PLACED;
+            }
+            if (!left.equals(message)) {
+                context.printNotice(name + " is still running " + left);
+                message = left;
+            }
+            if (limit.isPresent() && System.nanoTime() - started >= limit.get().toNanos()) {
+                context.printNotice(
+                        "timeout after " + Durations.brief(limit.get()) + ": " + name + " is still running " + left
+                                + "; the cluster continues to move the tasks that fit on other nodes. Run `stackctl node ps "
+                                + name + "` to see the tasks that remain");
+                return ExitCode.TIMEOUT;
+            }
+            TimeUnit.NANOSECONDS.sleep(Limits.DRAIN_POLL.toNanos());
+        }
+    }
+
+    /**
+     * Lists the services with tasks on the node and their task counts, such as {@code demo_web (2)}; empty if there are
+     * none.
+     */
+    private static String left(Responses.Tasks listed, NodeId node) {
+        var counts = new TreeMap<String, Long>();
+        for (var service : listed.services()) {
+            long alive = service.tasks().stream()
+                    .filter(Task::alive)
+                    .filter(task -> task.node().equals(Optional.of(node)))
+                    .count();
+            if (alive > 0) {
+                counts.merge(service.name(), alive, Long::sum);
+            }
+        }
+        return counts.entrySet().stream()
+                .map(entry -> entry.getKey() + " (" + entry.getValue() + ")")
+                .collect(Collectors.joining(", "));
+    }
+
+    /** The tasks of a down node are in an unknown state and cannot be stopped. */
+    private static boolean isDown(Responses.Tasks listed, NodeId node) {
+        return listed.nodes().stream()
+                .anyMatch(found -> found.id().equals(node) && found.status().state() == Node.State.DOWN);
+    }
+
+    /** Describes the node's remaining tasks if a volume holds back every one of them; empty while any can still move. */
+    private List<String> pinned(NodeId node) throws ClusterException, InterruptedException {
+        var lines = new ArrayList<String>();
+        for (var service : client.tasks(Optional.empty(), List.of()).services()) {
+            for (var place : Place.all(service.tasks())) {
+                if (place.tasks().stream()
+                        .anyMatch(task -> task.alive() && task.node().equals(Optional.of(node)))) {
+                    var wait = place.newest().volumeWait();
+                    if (wait.isEmpty() || place.staying().size() < 2) {
+                        return List.of();
+                    }
+                    lines.add(service.name() + "." + place.slot().suffix() + ": " + wait.get());
+                }
+            }
+        }
+        return lines;
+    }
+}

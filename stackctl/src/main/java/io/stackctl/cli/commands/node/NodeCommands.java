@@ -1,0 +1,20 @@
+package io.stackctl.cli.commands.node;
+
+import static io.stackctl.cli.framework.Branch.leaf;
+
+import io.stackctl.cli.framework.Branch;
+import java.util.List;
+
+/** The {@code node} subcommands. */
+public final class NodeCommands {
+    public static final List<Branch> ALL = List.of(
+            leaf(DemoteNodesCommand::new, "demote"),
+            leaf(InspectNodeCommand::new, "inspect"),
+            leaf(ListNodesCommand::new, "ls", "list"),
+            leaf(PromoteNodesCommand::new, "promote"),
+            leaf(ListNodeTasksCommand::new, "ps"),
+            leaf(RemoveNodesCommand::new, "rm", "remove"),
+            leaf(UpdateNodeCommand::new, "update"));
+
+    private NodeCommands() {}
+}

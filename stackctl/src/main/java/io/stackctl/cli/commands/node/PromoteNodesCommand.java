@@ -1,0 +1,50 @@
+package io.stackctl.cli.commands.node;
+
+import io.stackctl.cli.client.SwarmClient;
+import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.ExitCode;
+import io.stackctl.cluster.Node;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code stackctl node promote}. */
+@Command(
+        description = "Promote one or more workers to managers",
+        footerHeading = "%nExamples:%n",
+        footer = "  stackctl node promote worker1")
+public final class PromoteNodesCommand implements Callable<Integer> {
+    private final CommandContext context;
+
+    @Parameters(arity = "1..*", paramLabel = "NODE", description = "Node IDs or hostnames")
+    private List<String> nodes = new ArrayList<>();
+
+    /** Has no effect; accepted because earlier releases accepted it. */
+    @Option(names = "--force", hidden = true)
+    private boolean force;
+
+    public PromoteNodesCommand(CommandContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public Integer call() throws Exception {
+        var update = new SwarmClient.NodeUpdate(
+                Optional.empty(), Optional.of(Node.Role.MANAGER), new TreeMap<>(), List.of(), force);
+        try (var client = context.connect()) {
+            for (var node : nodes) {
+                boolean changed = client.swarm().update(node, update);
+                context.printLine(
+                        changed
+                                ? "Node " + node + " promoted to a manager in the swarm."
+                                : "Node " + node + " is already a manager.");
+            }
+        }
+        return ExitCode.SUCCESS.number();
+    }
+}

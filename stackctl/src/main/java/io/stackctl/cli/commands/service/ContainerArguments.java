@@ -1,0 +1,30 @@
+package io.stackctl.cli.commands.service;
+
+import io.stackctl.cli.framework.CommandException;
+import java.util.List;
+
+/** The command that follows the target of {@code exec} and {@code run}. */
+final class ContainerArguments {
+    private static final String END_OF_OPTIONS = "--";
+
+    private ContainerArguments() {}
+
+    /** Option parsing stops at the target, so the parser does not consume a {@code --} that follows it. */
+    static List<String> withoutSeparator(List<String> arguments) {
+        boolean separated = !arguments.isEmpty() && arguments.getFirst().equals(END_OF_OPTIONS);
+        return separated ? arguments.subList(1, arguments.size()) : arguments;
+    }
+
+    /** For {@code exec}, which has no entrypoint: the first argument must name a program. */
+    static List<String> program(String target, List<String> arguments) throws CommandException {
+        var command = withoutSeparator(arguments);
+        if (command.isEmpty()) {
+            throw CommandException.error("no command after --: use stackctl exec " + target + " -- COMMAND");
+        }
+        if (command.size() == arguments.size() && command.getFirst().startsWith("-")) {
+            throw CommandException.error("options must come before the service or task: use stackctl exec "
+                    + command.getFirst() + " ... " + target + " COMMAND");
+        }
+        return command;
+    }
+}

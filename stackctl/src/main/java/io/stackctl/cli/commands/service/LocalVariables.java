@@ -1,0 +1,25 @@
+package io.stackctl.cli.commands.service;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Resolves environment variables as Docker does: {@code NAME=VALUE} is kept, and a bare {@code NAME} takes the local
+ * value if there is one.
+ */
+final class LocalVariables {
+    private LocalVariables() {}
+
+    static List<String> of(List<String> given, Map<String, String> own) {
+        var variables = new ArrayList<String>();
+        for (var variable : given) {
+            if (variable.contains("=")) {
+                variables.add(variable);
+            } else if (own.containsKey(variable)) {
+                variables.add(variable + "=" + own.get(variable));
+            }
+        }
+        return variables;
+    }
+}

@@ -1,0 +1,78 @@
+package io.stackctl.cli.commands.service;
+
+import io.stackctl.cli.client.ClusterClient;
+import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.client.state.ServiceState;
+import io.stackctl.cli.framework.CommandException;
+import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Task;
+import io.stackctl.diagnostic.Suggestion;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+
+/** Resolves a service or task name to the task whose container a command should use. */
+public final class RunningTask {
+    /** The minimum length of an ID prefix; anything shorter is probably a typo. */
+    private static final int ID_LEAST = 4;
+
+    private RunningTask() {}
+
+    /**
+     * {@code name} is a service (meaning its first running task), a task name as shown by {@code ps} or {@code docker
+     * ps}, or a task ID.
+     */
+    public static Task find(ClusterClient client, String name)
+            throws CommandException, ClusterException, InterruptedException {
+        return find(client.tasks(Optional.empty(), List.of()).services(), name);
+    }
+
+    static Task find(List<ServiceState> services, String name) throws CommandException {
+        var service = services.stream()
+                .filter(known -> known.name().equals(name)
+                        || known.service().id().value().equals(name))
+                .findFirst();
+        var meant = service.isPresent() ? service.get().tasks() : tasks(services, name);
+        if (service.isEmpty() && meant.isEmpty()) {
+            throw unknown(name, services);
+        }
+        return meant.stream()
+                .filter(task -> task.phase().started())
+                .min(Comparator.comparing((Task task) -> task.phase() != Phase.RUNNING)
+                        .thenComparing(Task::slot)
+                        .thenComparing(Task::born, Comparator.reverseOrder()))
+                .orElseThrow(() -> CommandException.error(
+                        name + " has no running container; to see why, run: stackctl service ps --no-trunc SERVICE"));
+    }
+
+    /** A name takes precedence over an ID prefix, which must be unique. */
+    private static List<Task> tasks(List<ServiceState> services, String name) throws CommandException {
+        var named = tasks(services, (service, task) -> TaskNames.fits(name, service, task));
+        if (!named.isEmpty() || name.length() < ID_LEAST) {
+            return named;
+        }
+        var started = tasks(services, (_, task) -> task.id().value().startsWith(name));
+        if (started.size() > 1) {
+            throw CommandException.error("several task IDs start with " + name + ": use a longer prefix");
+        }
+        return started;
+    }
+
+    /** {@code wanted} receives the service's name and the task. */
+    private static List<Task> tasks(List<ServiceState> services, BiPredicate<String, Task> wanted) {
+        return services.stream()
+                .flatMap(service -> service.tasks().stream().filter(task -> wanted.test(service.name(), task)))
+                .toList();
+    }
+
+    private static CommandException unknown(String name, List<ServiceState> services) {
+        var known = new ArrayList<String>();
+        services.forEach(service -> known.add(service.name()));
+        return CommandException.error("no such task or service: " + name
+                + Suggestion.nearest(name, known)
+                        .map(near -> " (did you mean " + near + "?)")
+                        .orElse(""));
+    }
+}

@@ -1,0 +1,30 @@
+package io.stackctl.cli.commands.service;
+
+import static io.stackctl.cli.framework.Branch.leaf;
+
+import io.stackctl.cli.commands.stack.PauseCommand;
+import io.stackctl.cli.commands.stack.ResumeCommand;
+import io.stackctl.cli.commands.stack.StartCommand;
+import io.stackctl.cli.commands.stack.StopCommand;
+import io.stackctl.cli.framework.Branch;
+import java.util.List;
+
+/** The {@code service} subcommands. */
+public final class ServiceCommands {
+    public static final List<Branch> ALL = List.of(
+            leaf(CreateServiceCommand::new, "create"),
+            leaf(InspectServiceCommand::new, "inspect"),
+            leaf(LogsCommand::new, "logs"),
+            leaf(ListAllServicesCommand::new, "ls", "list"),
+            leaf(PauseCommand::new, "pause"),
+            leaf(ListServiceTasksCommand::new, "ps"),
+            leaf(RemoveServicesCommand::new, "rm", "remove"),
+            leaf(ResumeCommand::new, "resume"),
+            leaf(RollbackServiceCommand::new, "rollback"),
+            leaf(ScaleServicesCommand::new, "scale"),
+            leaf(StartCommand::new, "start"),
+            leaf(StopCommand::new, "stop"),
+            leaf(UpdateServiceCommand::new, "update"));
+
+    private ServiceCommands() {}
+}

@@ -1,0 +1,41 @@
+package io.stackctl.cli.commands.service;
+
+import io.stackctl.cli.client.ClusterClient;
+import io.stackctl.cli.client.Responses.ServiceChanged;
+import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.ExitCode;
+import io.stackctl.cli.progress.Expectation;
+import io.stackctl.cli.wait.AwaitedService;
+import io.stackctl.cli.wait.DeployWait;
+import io.stackctl.cli.wait.WaitOptions;
+
+/** Waits for a service to converge after it was created or updated. */
+final class ServiceWait {
+    private final CommandContext context;
+    private final ClusterClient client;
+    private final WaitOptions options;
+
+    ServiceWait(CommandContext context, ClusterClient client, WaitOptions options) {
+        this.context = context;
+        this.client = client;
+        this.options = options;
+    }
+
+    /** {@code verb} names the operation in progress messages. */
+    ExitCode run(String verb, ServiceChanged changed) throws ClusterException, InterruptedException {
+        return run(verb, changed, Expectation.of(changed));
+    }
+
+    ExitCode run(String verb, ServiceChanged changed, Expectation expected)
+            throws ClusterException, InterruptedException {
+        context.terminal().flush();
+        changed.warnings().forEach(warning -> context.printNotice("WARNING: " + warning));
+        if (options.detach) {
+            return ExitCode.SUCCESS;
+        }
+        var awaited = new AwaitedService(changed.id(), changed.name(), verb);
+        var printer = options.printer(context, changed.name());
+        return new DeployWait(context, client, awaited, expected, printer, options.limit()).run();
+    }
+}

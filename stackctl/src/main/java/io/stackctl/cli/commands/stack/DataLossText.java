@@ -1,0 +1,44 @@
+package io.stackctl.cli.commands.stack;
+
+import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.progress.ProgressPrinter;
+import io.stackctl.cli.wait.WaitOptions;
+import io.stackctl.plan.DataLoss;
+import io.stackctl.template.TerminalText;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The section of a plan or a deploy's output that names the data which services lose. */
+final class DataLossText {
+    static final String HEADING = "Data that services can no longer reach";
+
+    private DataLossText() {}
+
+    /** Prints the section on stderr even with {@code --quiet}, or as events with {@code --progress json}. */
+    static void announce(List<DataLoss> losses, CommandContext context, WaitOptions wait, ProgressPrinter printer) {
+        if (wait.printsJson()) {
+            losses.forEach(loss -> printer.remark(
+                    "data loss: " + loss.sentence(), context.clock().instant()));
+        } else {
+            section(losses).stream().map(TerminalText::singleLine).forEach(context::printNotice);
+        }
+    }
+
+    /** The heading and the losses; empty if there are none. */
+    static List<String> section(List<DataLoss> losses) {
+        var lines = new ArrayList<>(entries(losses));
+        if (!lines.isEmpty()) {
+            lines.addFirst(HEADING + ":");
+        }
+        return lines;
+    }
+
+    static List<String> entries(List<DataLoss> losses) {
+        var lines = new ArrayList<String>();
+        for (var loss : losses) {
+            lines.add("! " + loss.subject() + ": " + loss.cause());
+            lines.add("    " + loss.remedy());
+        }
+        return lines;
+    }
+}

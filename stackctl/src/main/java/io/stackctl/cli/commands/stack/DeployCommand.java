@@ -1,0 +1,259 @@
+package io.stackctl.cli.commands.stack;
+
+import io.stackctl.cli.build.ProjectImages;
+import io.stackctl.cli.client.ClusterClient;
+import io.stackctl.cli.client.Requests;
+import io.stackctl.cli.client.Responses.Deployed;
+import io.stackctl.cli.client.StackLock;
+import io.stackctl.cli.client.connection.ClassPreloading;
+import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.compose.StackInput;
+import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.CommandException;
+import io.stackctl.cli.framework.ExitCode;
+import io.stackctl.cli.framework.Interruption;
+import io.stackctl.cli.framework.ProjectCommand;
+import io.stackctl.cli.framework.StackNames;
+import io.stackctl.cli.output.NaturalOrder;
+import io.stackctl.cli.progress.Expectation;
+import io.stackctl.cli.progress.ProgressPrinter;
+import io.stackctl.cli.progress.ProgressPrinters;
+import io.stackctl.cli.wait.AwaitedStack;
+import io.stackctl.cli.wait.DeployWait;
+import io.stackctl.cli.wait.WaitOptions;
+import io.stackctl.cluster.CanarySize;
+import io.stackctl.cluster.StackRevision;
+import io.stackctl.plan.ObjectKind;
+import io.stackctl.plan.PlanStep;
+import io.stackctl.plan.Subject;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code stackctl deploy}. */
+@Command(
+        description = "Deploy a new stack or update an existing stack, and wait for it to converge",
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  stackctl deploy -c docker-compose.yml demo",
+            "  stackctl deploy -c base.yml -c production.yml --prune --timeout 5m demo",
+            "  stackctl deploy --project demo",
+            "  stackctl deploy -c docker-compose.yml --canary 1 demo",
+            "  stackctl deploy -c docker-compose.yml --plan 7d1c0a52b1e94f30 -m 'release 1.4.2' demo",
+            "",
+            "Exit codes: 0 converged, or the canary is serving; 3 rolled back; 4 failed and not rolled "
+                    + "back; 5 timed out; 6 tasks cannot be placed; 7 stack locked, plan stale or deploy "
+                    + "superseded; 130 interrupted.",
+            "After exit code 5 or 130, the rollout continues in the cluster."
+        })
+public final class DeployCommand implements Callable<Integer>, ProjectCommand {
+    private final CommandContext context;
+
+    @Parameters(paramLabel = "STACK", description = "Name of the stack")
+    private String stack = "";
+
+    @Mixin
+    private final WaitOptions wait = new WaitOptions();
+
+    @Mixin
+    private final StackInput input = new StackInput();
+
+    @Mixin
+    private final LockOption locking = new LockOption();
+
+    @Option(
+            names = "--plan",
+            paramLabel = "ID",
+            description =
+                    "Apply exactly the plan with this ID, as shown by stackctl diff; if the plan is stale, change "
+                            + "nothing and exit with code 7")
+    private String plan = "";
+
+    @Option(
+            names = {"-m", "--message"},
+            paramLabel = "TEXT",
+            description = "Message to record in the stack's history")
+    private String message = "";
+
+    @Option(
+            names = "--on-failure",
+            paramLabel = "ACTION",
+            description =
+                    "Action if the deploy fails: rollback, pause or keep (default: as set in each service's update_config)")
+    private StackRevision.@Nullable OnFailure onFailure;
+
+    @Option(
+            names = "--canary",
+            paramLabel = "N",
+            description = "Update only N tasks (a number or a percentage) of each changed service, then hold the "
+                    + "rollout until stackctl promote or stackctl abort")
+    private @Nullable CanarySize canary;
+
+    @Option(names = "--keep", paramLabel = "N", description = "Number of revisions to keep for rollback (default: 10)")
+    private int keep;
+
+    @Option(
+            names = "--allow-pending",
+            description = "Deploy even if no known node can run some tasks; those tasks stay pending")
+    private boolean allowPending;
+
+    @Option(
+            names = "--push",
+            description =
+                    "Push built images to the registries that their names give, instead of sending them to the managers; implies --build")
+    private boolean push;
+
+    @Mixin
+    private final ReportOption report = new ReportOption();
+
+    public DeployCommand(CommandContext context) {
+        this.context = context;
+    }
+
+    /** Used by {@code FastParser}, for which reflective method calls are faster than field access. */
+    StackInput input() {
+        return input;
+    }
+
+    @Override
+    public String defaultText() {
+        return "with --project, the project's name";
+    }
+
+    @Override
+    public boolean useProject() throws CommandException {
+        var project = input.projectName(context);
+        project.ifPresent(name -> stack = name);
+        return project.isPresent();
+    }
+
+    @Override
+    public Integer call() throws Exception {
+        StackNames.check(stack);
+        report.check();
+        if (push) {
+            input.enableBuilds();
+        }
+        if (keep < 0) {
+            throw CommandException.error("--keep must be a number of revisions, 1 or more");
+        }
+        var settings = new Requests.DeploySettings(
+                        plan, Optional.ofNullable(onFailure), keep, Optional.ofNullable(canary))
+                .waiting(wait.limit().filter(_ -> !wait.detach));
+        var libraries = ClassPreloading.load(context.host());
+        var request = request(settings);
+        input.nowHonored().forEach(context::printNotice);
+        var places = input.places();
+        var inner = wait.printer(context, stack, places);
+        var printer = report.around(context, inner, stack, List.copyOf(places.keySet()));
+        libraries.await();
+        try {
+            return deploy(request, printer).number();
+        } catch (ClusterException | CommandException refused) {
+            printer.over(Optional.ofNullable(refused.getMessage()));
+            throw refused instanceof ClusterException byCluster ? input.located(context, byCluster) : refused;
+        }
+    }
+
+    private Requests.Deploy request(Requests.DeploySettings settings)
+            throws CommandException, ClusterException, InterruptedException {
+        try {
+            return input.request(context, stack, allowPending || wait.detach, message, settings);
+        } catch (CommandException | ClusterException refused) {
+            var silent = ProgressPrinters.quiet(context.terminal().err(), stack);
+            report.around(context, silent, stack, List.of()).over(Optional.ofNullable(refused.getMessage()));
+            throw refused;
+        }
+    }
+
+    private ExitCode deploy(Requests.Deploy request, ProgressPrinter printer) throws Exception {
+        try (var client = context.connect()) {
+            // Builds come before the lock, so that other deploys do not wait for them.
+            return deploy(client, withImages(client, request, printer), printer);
+        }
+    }
+
+    private Requests.Deploy withImages(ClusterClient client, Requests.Deploy request, ProgressPrinter printer)
+            throws Exception {
+        var delivery = push ? ProjectImages.Delivery.REGISTRY : ProjectImages.Delivery.CLUSTER;
+        try (var _ = interruption(printer, "interrupted: nothing was changed")) {
+            return input.withImages(context, client, request, delivery, wait.isSilent());
+        }
+    }
+
+    private ExitCode deploy(ClusterClient client, Requests.Deploy request, ProgressPrinter printer) throws Exception {
+        try (var lock = lock(client, printer)) {
+            var deployed = deploy(client, request, lock, printer);
+            printResult(deployed);
+            DataLossText.announce(deployed.dataLoss(), context, wait, printer);
+            if (wait.detach) {
+                return ExitCode.SUCCESS;
+            }
+            var awaited = new AwaitedStack(stack);
+            return new DeployWait(context, client, awaited, Expectation.of(deployed), printer, wait.limit()).run();
+        }
+    }
+
+    private StackLock lock(ClusterClient client, ProgressPrinter printer) throws Exception {
+        try (var _ = interruption(printer, "interrupted: nothing was changed")) {
+            return locking.take(
+                    context,
+                    client,
+                    List.of(stack),
+                    "deploy",
+                    text -> printer.remark(text, context.clock().instant()));
+        }
+    }
+
+    private Deployed deploy(ClusterClient client, Requests.Deploy request, StackLock lock, ProgressPrinter printer)
+            throws Exception {
+        var unknown = "interrupted: the manager may or may not have accepted the deploy; check with 'stackctl history "
+                + stack + "'";
+        try (var _ = interruption(printer, unknown)) {
+            return client.deploy(request, lock);
+        }
+    }
+
+    /** Ensures that the report is written even if the deploy is interrupted. */
+    private Interruption interruption(ProgressPrinter printer, String text) {
+        return new Interruption(() -> {
+            context.terminal().err().println("\n" + text);
+            printer.over(Optional.of(text));
+        });
+    }
+
+    /** Prints warnings, then Docker's progress lines on stdout. Unchanged objects get no line. */
+    private void printResult(Deployed deployed) {
+        deployed.warnings().forEach(warning -> context.printNotice("WARNING: " + warning));
+        deployed.steps().stream()
+                .sorted(Comparator.comparing((PlanStep step) -> !(step instanceof PlanStep.Remove))
+                        .thenComparing(step -> step.subject().kind())
+                        .thenComparing(step -> step.subject().name(), NaturalOrder.COMPARATOR))
+                .forEach(step -> line(step).ifPresent(context::printLine));
+        context.terminal().flush();
+    }
+
+    private static Optional<String> line(PlanStep step) {
+        return switch (step) {
+            case PlanStep.Create(var subject, var _) -> Optional.of("Creating " + subject);
+            case PlanStep.Change(var subject, var _, var _) -> Optional.of("Updating " + withId(subject));
+            case PlanStep.NewVersion(var subject, var _, var _, var _, var _) ->
+                Optional.of("Updating " + withId(subject));
+            case PlanStep.Remove(var subject, var _, var _) -> Optional.of("Removing " + subject);
+            case PlanStep.Keep _ -> Optional.empty();
+        };
+    }
+
+    /** Docker prints IDs only for services. */
+    private static String withId(Subject subject) {
+        return subject.kind() == ObjectKind.SERVICE && !subject.id().isEmpty()
+                ? subject + " (id: " + subject.id() + ")"
+                : subject.toString();
+    }
+}

@@ -1,0 +1,109 @@
+package io.stackctl.cli.commands.stack;
+
+import io.stackctl.cli.build.ProjectImages;
+import io.stackctl.cli.client.Requests;
+import io.stackctl.cli.client.connection.ClassPreloading;
+import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.compose.StackInput;
+import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.CommandException;
+import io.stackctl.cli.framework.ExitCode;
+import io.stackctl.cli.framework.ProjectCommand;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code stackctl diff}. */
+@Command(
+        description = "Show what a deploy would change and how it would affect tasks, without applying it",
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  stackctl diff -c docker-compose.yml demo",
+            "  stackctl diff -c docker-compose.yml --exit-code -o markdown demo",
+            "",
+            "Exit codes: 0 success; 2 there are changes (with --exit-code); 6 tasks cannot be placed.",
+            "The manager computes the plan with the same code that applies it. To apply exactly this "
+                    + "plan, run stackctl deploy --plan ID with the same options."
+        })
+public final class DiffCommand implements Callable<Integer>, ProjectCommand {
+    /** The output format of a plan. */
+    public enum PlanFormat {
+        TEXT,
+        JSON,
+        MARKDOWN
+    }
+
+    private final CommandContext context;
+
+    @Parameters(paramLabel = "STACK", description = "Name of the stack")
+    private String stack = "";
+
+    @Mixin
+    private final StackInput input = new StackInput();
+
+    @Option(names = "--allow-pending", description = "Show the plan even if no known node can run some tasks")
+    private boolean allowPending;
+
+    @Option(names = "--exit-code", description = "Exit with code 2 if there are changes")
+    private boolean exitCode;
+
+    @Option(
+            names = {"-o", "--output"},
+            paramLabel = "text|json|markdown",
+            description = "Output format: text, json or markdown (default: text)")
+    private PlanFormat planFormat = PlanFormat.TEXT;
+
+    @Option(
+            names = "--show-values",
+            description = "With -o markdown, also show environment values, commands, health checks and labels")
+    private boolean showValues;
+
+    public DiffCommand(CommandContext context) {
+        this.context = context;
+    }
+
+    /** Used by {@code FastParser}, for which reflective method calls are faster than field access. */
+    StackInput input() {
+        return input;
+    }
+
+    @Override
+    public String defaultText() {
+        return "with --project, the project's name";
+    }
+
+    @Override
+    public boolean useProject() throws CommandException {
+        var project = input.projectName(context);
+        project.ifPresent(name -> stack = name);
+        return project.isPresent();
+    }
+
+    @Override
+    public Integer call() throws Exception {
+        ClassPreloading.loadForFiles();
+        var settings = new Requests.DeploySettings("", Optional.empty(), 0);
+        var request = input.request(context, stack, allowPending, "", settings);
+        try (var client = context.connect()) {
+            var preview = client.plan(input.withImages(context, client, request, ProjectImages.Delivery.NONE, false));
+            var plan = preview.plan();
+            var notes = Stream.concat(
+                            input.nowHonored().stream(),
+                            SocketNotes.of(request.stack().services()).stream())
+                    .toList();
+            context.print(
+                    switch (planFormat) {
+                        case TEXT -> PlanPrinter.text(preview, notes);
+                        case MARKDOWN -> PlanPrinter.markdown(preview, notes, showValues);
+                        case JSON -> PlanJson.of(preview, notes);
+                    });
+            return (exitCode && plan.to() != plan.from() ? ExitCode.CHANGES : ExitCode.SUCCESS).number();
+        } catch (ClusterException refused) {
+            throw input.located(context, refused);
+        }
+    }
+}

@@ -1,0 +1,53 @@
+package io.stackctl.cli.commands.stack;
+
+import io.stackctl.plan.FieldChange;
+import java.util.List;
+
+/** Hides the free-text fields of a plan, where users may put passwords, regardless of their names or values. */
+final class FreeTextFields {
+    /** Matched against the first word of a field's path. */
+    private static final List<String> ALWAYS = List.of(
+            "environment",
+            "command",
+            "entrypoint",
+            "x-pre-deploy",
+            "pre_start",
+            "post_start",
+            "pre_stop",
+            "healthcheck.test",
+            "labels",
+            "deploy.labels",
+            "logging.options",
+            "driver_opts");
+
+    /** The CLI sets this label itself, to the image name. */
+    private static final String IMAGE_LABEL = "deploy.labels com.docker.stack.image";
+
+    private FreeTextFields() {}
+
+    static FieldChange hide(FieldChange field) {
+        if (!isFreeText(field)) {
+            return field;
+        }
+        return new FieldChange(
+                field.path(),
+                field.before().map(_ -> FieldChange.HIDDEN),
+                field.after().map(_ -> FieldChange.HIDDEN),
+                true,
+                field.replacesTasks());
+    }
+
+    private static boolean isFreeText(FieldChange field) {
+        var attribute = field.path().split(" ", 2)[0];
+        // A mount or a network attachment prints its labels and driver options in braces.
+        boolean options = (attribute.equals("volumes") || attribute.equals("networks"))
+                && (hasOptions(field.before().orElse(""))
+                        || hasOptions(field.after().orElse("")));
+        return options || (ALWAYS.contains(attribute) && !field.path().equals(IMAGE_LABEL));
+    }
+
+    private static boolean hasOptions(String text) {
+        return text.replaceAll("\\{com\\.docker\\.stack\\.namespace=[\\w.-]*+}|\\{}", "")
+                .contains("{");
+    }
+}

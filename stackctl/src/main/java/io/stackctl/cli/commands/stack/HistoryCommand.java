@@ -1,0 +1,69 @@
+package io.stackctl.cli.commands.stack;
+
+import io.stackctl.cli.compose.LocalProject;
+import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.CommandException;
+import io.stackctl.cli.framework.ExitCode;
+import io.stackctl.cli.framework.ListOptions;
+import io.stackctl.cli.framework.ProjectCommand;
+import io.stackctl.cli.framework.StackNames;
+import io.stackctl.cli.listing.RevisionRows;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code stackctl history}. */
+@Command(
+        description = "List the retained revisions of a stack, newest first",
+        footerHeading = "%nExamples:%n",
+        footer = {"  stackctl history demo", "  stackctl history --changes demo", "  stackctl history -o json demo"})
+public final class HistoryCommand implements Callable<Integer>, ProjectCommand {
+    private final CommandContext context;
+
+    @Parameters(paramLabel = "STACK", description = "Name of the stack")
+    private String stack = "";
+
+    @Option(names = "--changes", description = "Show what each revision changed from the previous one")
+    private boolean changes;
+
+    @Mixin
+    private final ListOptions list = new ListOptions();
+
+    public HistoryCommand(CommandContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public boolean useProject() throws CommandException {
+        var project = LocalProject.stack(context);
+        project.ifPresent(name -> stack = name);
+        return project.isPresent();
+    }
+
+    @Override
+    public Integer call() throws Exception {
+        StackNames.check(stack);
+        var listing = changes
+                ? list.listing(RevisionRows.LAYOUT, RevisionRows.WITH_CHANGES)
+                : list.listing(RevisionRows.LAYOUT);
+        try (var client = context.connect()) {
+            var found = client.stacks().stream()
+                    .map(summary -> summary.stack())
+                    .filter(candidate -> candidate.name().equals(stack))
+                    .findFirst();
+            if (found.isEmpty()) {
+                throw CommandException.error("nothing found in stack: " + stack + StackNames.meant(client, stack));
+            }
+            var services = client.services(Optional.of(stack), List.of()).services();
+            var changed = changes ? RevisionChanges.of(client, found.get()) : Map.<Long, List<String>>of();
+            context.print(listing.print(
+                    RevisionRows.of(found.get(), services, context.clock().instant(), changed)));
+        }
+        return ExitCode.SUCCESS.number();
+    }
+}

@@ -1,0 +1,87 @@
+package io.stackctl.cli.commands.stack;
+
+import io.stackctl.cli.client.ClusterClient;
+import io.stackctl.cli.client.OperationClient.Operated;
+import io.stackctl.cli.client.OperationClient.OperatedService;
+import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.ExitCode;
+import io.stackctl.cli.progress.Expectation;
+import io.stackctl.cli.wait.Awaited;
+import io.stackctl.cli.wait.AwaitedService;
+import io.stackctl.cli.wait.AwaitedStack;
+import io.stackctl.cli.wait.DeployWait;
+import io.stackctl.cli.wait.WaitOptions;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+
+/**
+ * Reports the result of an operation on stacks and services, and waits for it. A service that belongs to a stack is
+ * awaited with its whole stack.
+ */
+final class OperationProgress {
+    private OperationProgress() {}
+
+    /** A stack or service to wait for. */
+    record Target(Awaited awaited, Expectation expected) {}
+
+    /**
+     * Prints a line per service. {@code done} is a verb such as {@code Stopping}. {@code already} describes an
+     * unchanged service, such as {@code is already stopped}; if it is empty, unchanged services are not reported.
+     */
+    static void printResult(CommandContext context, Operated operated, String done, String already) {
+        for (var service : operated.services()) {
+            if (service.changed()) {
+                context.printLine(done + " service " + service.name());
+            } else if (!already.isEmpty()) {
+                context.printNotice("service " + service.name() + " " + already);
+            }
+        }
+        context.terminal().flush();
+    }
+
+    /** {@code verb} names the operation in progress messages. */
+    static List<Target> targets(Operated operated, String verb) {
+        return targets(operated, verb, true);
+    }
+
+    /** If {@code mayGoBack} is set, returning to an older spec does not count as a failure. */
+    static List<Target> targets(Operated operated, String verb, boolean mayGoBack) {
+        var targets = new LinkedHashMap<String, Target>();
+        for (var service : operated.services()) {
+            var awaited = service.stack()
+                    .<Awaited>map(stack -> new AwaitedStack(stack, verb))
+                    .orElseGet(() -> new AwaitedService(service.id(), service.name(), verb));
+            targets.putIfAbsent(
+                    service.stack().orElse(service.id()),
+                    new Target(
+                            awaited,
+                            // A stack that fails gets a new revision. Its current one may restore a canary that
+                            // outlived a canceled deploy.
+                            mayGoBack || service.stack().isPresent()
+                                    ? expectation(operated, service).forRollback()
+                                    : expectation(operated, service)));
+        }
+        return new ArrayList<>(targets.values());
+    }
+
+    /** Waits for each stack and standalone service to converge, in turn. */
+    static int await(CommandContext context, ClusterClient client, WaitOptions wait, List<Target> targets)
+            throws ClusterException, InterruptedException {
+        for (var target : targets) {
+            var printer = wait.printer(context, target.awaited().name());
+            var code =
+                    new DeployWait(context, client, target.awaited(), target.expected(), printer, wait.limit()).run();
+            if (code != ExitCode.SUCCESS) {
+                return code.number();
+            }
+        }
+        return ExitCode.SUCCESS.number();
+    }
+
+    private static Expectation expectation(Operated operated, OperatedService service) {
+        long version = service.stack().isPresent() ? service.stackRevision() : service.version();
+        return new Expectation(operated.revision(), version, true, List.of());
+    }
+}

@@ -1,0 +1,53 @@
+package io.stackctl.cli.commands.stack;
+
+import io.stackctl.cli.client.ClusterClient;
+import io.stackctl.cli.client.StackLock;
+import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.client.state.ServiceState;
+import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.wait.WaitOptions;
+import io.stackctl.cluster.Task;
+import io.stackctl.plan.ServiceOperations.Operation;
+import io.stackctl.spec.project.ProjectLifecycle;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Stops projects in the reverse order of their dependencies before they are removed. A removal takes away all DNS names at once, so a
+ * worker could not reach its database while it shuts down.
+ */
+record OrderedStop(CommandContext context, ClusterClient client, WaitOptions options) {
+    /** A stop that fails or times out does not prevent the removal, which must also work in safe mode and in quarantine. */
+    void run(List<String> stacks, StackLock lock) throws ClusterException, InterruptedException {
+        var ordered = new ArrayList<String>();
+        for (var stack : stacks) {
+            if (client.services(Optional.of(stack), List.of()).services().stream()
+                    .anyMatch(OrderedStop::usesDependency)) {
+                ordered.add(stack);
+            }
+        }
+        if (ordered.isEmpty()) {
+            return;
+        }
+        // A removal that is refused must leave the stacks running.
+        client.checkRemoval(stacks, lock);
+        var wait = new StopWait(context, client, options);
+        for (var stack : ordered) {
+            try {
+                var stopped = client.operations().operate(Operation.STOP, List.of(stack));
+                for (var target : OperationProgress.targets(stopped, "stop")) {
+                    wait.run(target.awaited(), stopped.revision());
+                }
+            } catch (ClusterException failure) {
+                context.printNotice("removing all services of " + stack + " at once: " + failure.getMessage());
+            }
+        }
+    }
+
+    private static boolean usesDependency(ServiceState service) {
+        return ProjectLifecycle.applies(service.spec())
+                && service.spec().dependencies().isPresent()
+                && service.tasks().stream().anyMatch(Task::alive);
+    }
+}

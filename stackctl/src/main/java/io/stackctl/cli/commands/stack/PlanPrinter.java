@@ -1,0 +1,227 @@
+package io.stackctl.cli.commands.stack;
+
+import io.stackctl.cli.binds.ProjectBinds;
+import io.stackctl.cli.client.Responses.Preview;
+import io.stackctl.cli.output.Markdown;
+import io.stackctl.cli.progress.Expectation;
+import io.stackctl.plan.Effect;
+import io.stackctl.plan.FieldChange;
+import io.stackctl.plan.ObjectKind;
+import io.stackctl.plan.PlanStep;
+import io.stackctl.plan.StackPlan;
+import io.stackctl.plan.Subject;
+import io.stackctl.spec.Rollout;
+import io.stackctl.template.TerminalText;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Renders a plan as text: a line for each changed object, its changed fields, and a summary. */
+public final class PlanPrinter {
+    private static final int OBJECT_WIDTH = 23;
+    private static final int FIELD_WIDTH = 12;
+
+    private final StackPlan plan;
+    private final List<String> unchecked;
+    private final List<String> notes;
+    private final List<String> lines = new ArrayList<>();
+
+    private final UnaryOperator<FieldChange> redaction;
+
+    private PlanPrinter(Preview preview, List<String> notes, UnaryOperator<FieldChange> redaction) {
+        this.redaction = redaction;
+        this.plan = preview.plan();
+        this.unchecked = preview.unchecked();
+        this.notes = Stream.concat(preview.warnings().stream().map("! "::concat), notes.stream())
+                .toList();
+    }
+
+    /** {@code notes} are messages about the compose files, printed with the other warnings. */
+    public static String text(Preview preview, List<String> notes) {
+        return new PlanPrinter(preview, notes, UnaryOperator.identity())
+                .print(DataLossText.section(preview.plan().dataLoss())).stream()
+                        .map(TerminalText::singleLine)
+                        .collect(Collectors.joining("\n", "", "\n"));
+    }
+
+    /** For a comment on a pull request. Without {@code showValues}, it shows that a free-text field changed but not its content. */
+    static String markdown(Preview preview, List<String> notes, boolean showValues) {
+        var lines = new PlanPrinter(preview, notes, showValues ? UnaryOperator.identity() : FreeTextFields::hide)
+                .print(List.of()).stream()
+                        .map(line -> line.startsWith("~") ? "!" + line.substring(1) : line)
+                        .toList();
+        var losses = DataLossText.entries(preview.plan().dataLoss());
+        return "### " + preview.plan().stack() + "\n\n" + Markdown.codeBlock("diff", lines)
+                + (losses.isEmpty()
+                        ? ""
+                        : "\n#### " + DataLossText.HEADING + "\n\n" + Markdown.codeBlock("diff", losses));
+    }
+
+    /** {@code dataLoss}: the lines that precede the summary. */
+    private List<String> print(List<String> dataLoss) {
+        if (plan.to() == plan.from()) {
+            lines.add(plan.stack() + "  revision " + plan.from() + ", " + Expectation.unchanged(unchecked));
+            kept();
+            drift();
+            lines.addAll(notes);
+            volumes();
+            return lines;
+        }
+        lines.add(plan.stack() + "  revision " + plan.from() + " -> " + plan.to() + " (not applied)");
+        plan.steps().forEach(this::step);
+        drift();
+        lines.addAll(notes);
+        volumes();
+        placement();
+        lines.addAll(dataLoss);
+        var sum = plan.summary();
+        lines.add("Plan: %d to create, %d to change (%s), %d to remove.   plan %s"
+                .formatted(
+                        sum.create(),
+                        sum.change(),
+                        count(sum.restartedTasks(), "task restarts", "tasks restart"),
+                        sum.remove(),
+                        plan.id()));
+        return lines;
+    }
+
+    private void step(PlanStep step) {
+        switch (step) {
+            case PlanStep.Create(var subject, int tasks) ->
+                object("+", subject, tasks == 0 ? "" : count(tasks, "task", "tasks"));
+            case PlanStep.Remove(var subject, int tasks, var _) ->
+                object(
+                        "-",
+                        subject,
+                        (tasks == 0 ? "" : count(tasks, "task", "tasks") + " stopped ")
+                                + (isUpload(subject)
+                                        ? "(no longer bound)"
+                                        : "(no longer in the compose file; --prune)"));
+            case PlanStep.NewVersion(var subject, var before, var after, var usedBy, var files) -> {
+                object(
+                        "~",
+                        subject,
+                        "new version " + after + " (was " + before + ")"
+                                + (usedBy.isEmpty() ? "" : "; used by " + String.join(", ", usedBy)));
+                files.forEach(file -> lines.add("    " + line(file)));
+            }
+            case PlanStep.Change change
+            when change.onlyRestarts() -> object("=", change.subject(), "ended tasks start again");
+            case PlanStep.Change(var subject, var fields, var effect) -> {
+                object("~", subject, effect(effect));
+                fields.forEach(this::field);
+            }
+            case PlanStep.Keep(var subject, var reason) -> {
+                if (reason == PlanStep.Keep.Reason.LEFT_FILE) {
+                    object("=", subject, "kept: no longer in the compose file; use --prune to remove it");
+                }
+            }
+        }
+    }
+
+    private boolean isUpload(Subject subject) {
+        return subject.kind() == ObjectKind.CONFIG
+                && subject.name().startsWith(plan.stack() + "_" + ProjectBinds.CONFIG_PREFIX);
+    }
+
+    private void kept() {
+        plan.steps().stream()
+                .filter(step -> step instanceof PlanStep.Keep || step.onlyRestarts())
+                .forEach(this::step);
+    }
+
+    private void object(String mark, Subject subject, String effect) {
+        var prefix = plan.stack() + "_";
+        var name = subject.name().startsWith(prefix) ? subject.name().substring(prefix.length()) : subject.name();
+        lines.add((mark + " " + padded(subject.kind().text() + " " + name, OBJECT_WIDTH) + effect).stripTrailing());
+    }
+
+    private void field(FieldChange field) {
+        lines.add("    " + line(redaction.apply(field)));
+    }
+
+    /** Formats a field with its old and new values. */
+    static String line(FieldChange field) {
+        var values = switch (field.kind()) {
+            case ADDED -> "+ " + (field.hidden() ? "(hidden)" : field.after().orElse(""));
+            case REMOVED -> "- " + (field.hidden() ? "(hidden)" : field.before().orElse(""));
+            case CHANGED ->
+                field.hidden()
+                        ? "(value changed, hidden)"
+                        : field.before().orElse("") + " -> " + field.after().orElse("");
+        };
+        return TerminalText.singleLine(padded(field.path(), FIELD_WIDTH) + " " + values);
+    }
+
+    static String effect(Effect effect) {
+        return switch (effect) {
+            case Effect.InPlace() -> "in place: no task restarts";
+            case Effect.Resumed() -> "the paused rollout resumes";
+            case Effect.Remade() -> "recreated; not in use";
+            case Effect.Scaled(int from, int to) -> "scaled from " + from + " to " + to;
+            case Effect.TasksReplaced(int tasks, var order, int parallelism, boolean forced) ->
+                count(tasks, "task", "tasks") + " replaced, "
+                        + (forced ? "stop-first (no room for start-first)" : order(order)) + ", "
+                        + (parallelism == 0 ? "all at once" : parallelism + " at a time");
+        };
+    }
+
+    private static String order(Rollout.Order order) {
+        return order.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    private void drift() {
+        for (var drift : plan.drift()) {
+            lines.add("! drift: " + drift.service() + " "
+                    + drift.field()
+                            .map(redaction)
+                            .map(this::drift)
+                            .orElse("was removed manually, but is part of revision " + plan.from()));
+        }
+    }
+
+    private String drift(FieldChange field) {
+        return "%s is %s in the cluster, %s in revision %d"
+                .formatted(
+                        field.path(),
+                        field.after().orElse("absent"),
+                        field.before().orElse("absent"),
+                        plan.from());
+    }
+
+    private void volumes() {
+        for (var volume : plan.placement().volumes()) {
+            var places = new ArrayList<String>();
+            if (!volume.nodes().isEmpty()) {
+                places.add("on " + String.join(", ", volume.nodes()));
+            }
+            if (!volume.newNodes().isEmpty()) {
+                places.add("will be created on " + String.join(", ", volume.newNodes()));
+            }
+            lines.add("Volume " + volume.name() + ": " + String.join("; ", places));
+        }
+    }
+
+    private void placement() {
+        var nodes = plan.placement().nodes().stream()
+                .map(count -> count.node() + " " + count.tasks())
+                .collect(Collectors.joining(", "));
+        var waiting = plan.placement().waiting();
+        if (!nodes.isEmpty() || waiting.isEmpty()) {
+            lines.add("Placement: ok" + (nodes.isEmpty() ? "" : " (" + nodes + ")"));
+        }
+        waiting.forEach(wait -> lines.add("! placement: %s of %s would stay pending: %s"
+                .formatted(count(wait.tasks(), "task", "tasks"), wait.service(), wait.reason())));
+    }
+
+    private static String count(int number, String one, String many) {
+        return number + " " + (number == 1 ? one : many);
+    }
+
+    private static String padded(String text, int width) {
+        return text + " ".repeat(Math.max(1, width - text.length()));
+    }
+}

@@ -1,0 +1,99 @@
+package io.stackctl.cli.commands.stack;
+
+import io.stackctl.cli.client.ClusterClient;
+import io.stackctl.cli.client.StackFeed;
+import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.client.state.StackStatus;
+import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.ExitCode;
+import io.stackctl.cli.framework.Interruption;
+import io.stackctl.cli.output.Durations;
+import io.stackctl.cli.progress.Expectation;
+import io.stackctl.cli.progress.ProgressPrinter;
+import io.stackctl.cli.progress.StackView;
+import io.stackctl.cli.wait.Countdown;
+import io.stackctl.cli.wait.WaitOptions;
+import io.stackctl.cluster.Revision;
+import io.stackctl.view.StackPhase;
+import java.util.List;
+import java.util.Optional;
+
+/** Waits until all tasks of removed stacks are gone. Nodes that are down are reported and not waited for. */
+public final class RemovalWait {
+    private final CommandContext context;
+    private final ClusterClient client;
+    private final WaitOptions options;
+    private final Countdown countdown;
+
+    public RemovalWait(CommandContext context, ClusterClient client, WaitOptions options) {
+        this.context = context;
+        this.client = client;
+        this.options = options;
+        this.countdown = new Countdown(options.limit());
+    }
+
+    public ExitCode run(List<String> stacks, Revision revision) throws ClusterException, InterruptedException {
+        for (String stack : stacks) {
+            var printer = options.printer(context, stack);
+            try (var _ = new Interruption(() -> interrupted(stack));
+                    var feed = client.watch(stack, true)) {
+                ExitCode code = await(stack, revision, feed, printer);
+                if (code != ExitCode.SUCCESS) {
+                    return code;
+                }
+            } finally {
+                printer.end();
+            }
+        }
+        return ExitCode.SUCCESS;
+    }
+
+    private ExitCode await(String stack, Revision revision, StackFeed feed, ProgressPrinter printer)
+            throws ClusterException, InterruptedException {
+        var expected = new Expectation(revision, 0, true, List.of());
+        while (true) {
+            var left = countdown.left();
+            if (countdown.expired()) {
+                context.printNotice("timeout after " + Durations.brief(options.timeout) + ": stack " + stack
+                        + " is still being removed; the removal continues in the cluster");
+                return ExitCode.TIMEOUT;
+            }
+            Optional<StackStatus> status = feed.next(countdown.atMost(printer.interval()));
+            if (status.isEmpty()) {
+                printer.tick(context.clock().instant(), left);
+                continue;
+            }
+            StackStatus now = status.get();
+            if (now.revision().compareTo(revision) < 0) {
+                continue;
+            }
+            // Any other phase means that the stack is gone or was deployed again; the old removal then continues
+            // alongside the new stack.
+            if (now.phase() != StackPhase.REMOVING) {
+                return ExitCode.SUCCESS;
+            }
+            printer.show(StackView.of(now, expected), List.of(), context.clock().instant(), left);
+            if (onlyDownNodesLeft(now)) {
+                return ExitCode.SUCCESS;
+            }
+        }
+    }
+
+    private boolean onlyDownNodesLeft(StackStatus status) {
+        var left = RemainingTasks.of(status, _ -> true);
+        if (left.mayEnd() || left.downNodes().isEmpty()) {
+            return false;
+        }
+        context.printNotice(
+                "tasks of " + status.name() + " remain on nodes that are down, and will stop when those nodes return: "
+                        + String.join(", ", left.downNodes()));
+        return true;
+    }
+
+    private void interrupted(String stack) {
+        context.terminal()
+                .err()
+                .println("\ninterrupted: the removal of " + stack
+                        + " continues in the cluster. Wait for it again with: stackctl rm " + stack);
+    }
+}

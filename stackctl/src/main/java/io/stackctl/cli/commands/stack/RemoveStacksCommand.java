@@ -1,0 +1,165 @@
+package io.stackctl.cli.commands.stack;
+
+import io.stackctl.cli.client.ClusterClient;
+import io.stackctl.cli.client.Responses.Removed;
+import io.stackctl.cli.client.Responses.RemovedObject;
+import io.stackctl.cli.commands.volume.VolumeRemoval;
+import io.stackctl.cli.compose.LocalProject;
+import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.CommandException;
+import io.stackctl.cli.framework.Confirmation;
+import io.stackctl.cli.framework.ExitCode;
+import io.stackctl.cli.framework.ProjectCommand;
+import io.stackctl.cli.framework.StackNames;
+import io.stackctl.cli.output.NaturalOrder;
+import io.stackctl.cli.wait.WaitOptions;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code stackctl rm}. */
+@Command(
+        description = "Remove one or more stacks",
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  stackctl rm demo",
+            "  stackctl rm --detach demo shop",
+            "  stackctl rm --volumes demo",
+            "",
+            "Waits until all tasks have stopped. Named volumes are kept unless you use --volumes.",
+            "External objects are never removed."
+        })
+public final class RemoveStacksCommand implements Callable<Integer>, ProjectCommand {
+    /** The order in which Docker prints removed objects. */
+    private static final List<String> KINDS = List.of("service", "secret", "config", "network");
+
+    private final CommandContext context;
+
+    @Parameters(arity = "1..*", paramLabel = "STACK", description = "Stack names")
+    private List<String> stacks = new ArrayList<>();
+
+    @Option(
+            names = {"-v", "--volumes"},
+            description = "Also delete the stack's named volumes on all nodes; lists them and asks first")
+    private boolean volumes;
+
+    @Option(
+            names = {"-y", "--yes"},
+            description = "Do not ask before deleting volumes, or before removing the stack of the current project")
+    private boolean yes;
+
+    @Mixin
+    private final WaitOptions wait = new WaitOptions();
+
+    @Mixin
+    private final LockOption locking = new LockOption();
+
+    private boolean implied;
+
+    public RemoveStacksCommand(CommandContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public String defaultText() {
+        return "the stack of the Compose project in this directory, after a confirmation";
+    }
+
+    @Override
+    public boolean useProject() throws CommandException {
+        var project = LocalProject.stack(context);
+        project.ifPresent(name -> stacks = List.of(name));
+        implied = true;
+        return project.isPresent();
+    }
+
+    @Override
+    public Integer call() throws Exception {
+        for (String stack : stacks) {
+            StackNames.check(stack);
+        }
+        if (volumes && wait.detach) {
+            throw CommandException.error("--volumes cannot be used with --detach, because the tasks must stop first");
+        }
+        // A script's unset variable looks like a missing argument, and must not remove the project that the script is
+        // in.
+        if (implied && volumes && yes) {
+            throw CommandException.error(
+                    "to delete volumes without a question, name the stack: stackctl rm --volumes --yes "
+                            + stacks.getFirst());
+        }
+        try (var client = context.connect()) {
+            if (implied) {
+                LocalProject.requireDeployed(client, stacks.getFirst());
+                if (!yes) {
+                    Confirmation.require(context, "This removes the stack " + stacks.getFirst() + " and its history.");
+                }
+            }
+            if (!volumes) {
+                return removeAndWait(client).number();
+            }
+            var data = VolumeRemoval.ofStacks(context, client, stacks);
+            if (!yes) {
+                data.confirm();
+            }
+            var code = removeAndWait(client);
+            if (code == ExitCode.SUCCESS) {
+                data.runForStacks();
+            }
+            return code.number();
+        }
+    }
+
+    private ExitCode removeAndWait(ClusterClient client) throws Exception {
+        Removed removed = remove(client);
+        for (String stack : stacks) {
+            printResult(client, removed, stack);
+        }
+        var gone = stacks.stream()
+                .filter(stack -> !removed.notFound().contains(stack))
+                .distinct()
+                .toList();
+        if (wait.detach || gone.isEmpty()) {
+            return ExitCode.SUCCESS;
+        }
+        return new RemovalWait(context, client, wait).run(gone, removed.revision());
+    }
+
+    /** Holds the lock only until the removal is accepted, because a new deploy can run while the old stack is being removed. */
+    private Removed remove(ClusterClient client) throws Exception {
+        var printer = wait.printer(context, stacks.getFirst());
+        try (var lock = locking.take(
+                context,
+                client,
+                stacks,
+                "rm",
+                text -> printer.remark(text, context.clock().instant()))) {
+            if (!wait.detach) {
+                new OrderedStop(context, client, wait).run(stacks, lock);
+            }
+            return client.removeStacks(stacks, lock);
+        } finally {
+            printer.end();
+        }
+    }
+
+    private void printResult(ClusterClient client, Removed removed, String stack) throws Exception {
+        if (removed.notFound().contains(stack)) {
+            context.printNotice("Nothing found in stack: " + stack + StackNames.meant(client, stack));
+            LocalProject.expanded(context, client, stack)
+                    .ifPresent(service -> context.printNotice(
+                            "To remove the project's service, run: stackctl service rm " + service));
+        }
+        removed.objects().stream()
+                .filter(object -> object.stack().equals(stack))
+                .sorted(Comparator.comparingInt((RemovedObject object) -> KINDS.indexOf(object.kind()))
+                        .thenComparing(RemovedObject::name, NaturalOrder.COMPARATOR))
+                .forEach(object -> context.printLine("Removing " + object.kind() + " " + object.name()));
+        context.terminal().flush();
+    }
+}

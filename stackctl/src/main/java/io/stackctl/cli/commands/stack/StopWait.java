@@ -1,0 +1,103 @@
+package io.stackctl.cli.commands.stack;
+
+import io.stackctl.cli.client.ClusterClient;
+import io.stackctl.cli.client.StackFeed;
+import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.client.state.ServiceState;
+import io.stackctl.cli.client.state.StackStatus;
+import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.ExitCode;
+import io.stackctl.cli.framework.Interruption;
+import io.stackctl.cli.output.Durations;
+import io.stackctl.cli.progress.Expectation;
+import io.stackctl.cli.progress.ProgressPrinter;
+import io.stackctl.cli.progress.StackView;
+import io.stackctl.cli.wait.Awaited;
+import io.stackctl.cli.wait.Countdown;
+import io.stackctl.cli.wait.WaitOptions;
+import io.stackctl.cluster.Revision;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Waits until all tasks of a stopped stack or service have exited. Nodes that are down are reported and not waited for.
+ */
+final class StopWait {
+    private final CommandContext context;
+    private final ClusterClient client;
+    private final WaitOptions options;
+    private final Countdown countdown;
+
+    StopWait(CommandContext context, ClusterClient client, WaitOptions options) {
+        this.context = context;
+        this.client = client;
+        this.options = options;
+        this.countdown = new Countdown(options.limit());
+    }
+
+    ExitCode run(Awaited stopped, Revision revision) throws ClusterException, InterruptedException {
+        var printer = options.printer(context, stopped.name());
+        try (var _ = new Interruption(() -> interrupted(stopped));
+                var feed = stopped.watch(client)) {
+            return await(stopped, revision, feed, printer);
+        } finally {
+            printer.end();
+        }
+    }
+
+    private ExitCode await(Awaited stopped, Revision revision, StackFeed feed, ProgressPrinter printer)
+            throws ClusterException, InterruptedException {
+        var expected = new Expectation(revision, 0, true, List.of());
+        while (true) {
+            var left = countdown.left();
+            if (countdown.expired()) {
+                context.printNotice("timeout after " + Durations.brief(options.timeout) + ": tasks of " + stopped.name()
+                        + " are still running; the cluster continues to stop them. Check progress with: "
+                        + stopped.progressCommand());
+                return ExitCode.TIMEOUT;
+            }
+            Optional<StackStatus> status = feed.next(countdown.atMost(printer.interval()));
+            if (status.isEmpty()) {
+                printer.tick(context.clock().instant(), left);
+                continue;
+            }
+            if (status.get().revision().compareTo(revision) < 0) {
+                continue;
+            }
+            printer.show(
+                    StackView.of(status.get(), expected),
+                    List.of(),
+                    context.clock().instant(),
+                    left);
+            // Do not wait for services that another client has started again.
+            var last =
+                    RemainingTasks.of(status.get(), service -> service.service().stopped());
+            if (!last.mayEnd()) {
+                report(stopped, last);
+                return ExitCode.SUCCESS;
+            }
+            var quarantine =
+                    ServiceState.quarantines(status.get().services()).stream().findFirst();
+            if (quarantine.isPresent()) {
+                printer.end();
+                context.printNotice(quarantine.get().explanation());
+                return ExitCode.FAILED;
+            }
+        }
+    }
+
+    private void report(Awaited stopped, RemainingTasks last) {
+        if (!last.downNodes().isEmpty()) {
+            context.printNotice("tasks of " + stopped.name()
+                    + " remain on nodes that are down, and will stop when those nodes return: "
+                    + String.join(", ", last.downNodes()));
+        }
+    }
+
+    private void interrupted(Awaited stopped) {
+        context.terminal()
+                .err()
+                .println("\ninterrupted: the cluster continues to stop the tasks of " + stopped.name()
+                        + ". Check progress with: " + stopped.progressCommand());
+    }
+}

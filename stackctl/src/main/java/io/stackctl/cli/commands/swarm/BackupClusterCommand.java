@@ -1,0 +1,100 @@
+package io.stackctl.cli.commands.swarm;
+
+import io.stackctl.cli.client.DisasterRecoveryClient.Label;
+import io.stackctl.cli.framework.AtomicNewFile;
+import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.CommandException;
+import io.stackctl.cli.framework.ExitCode;
+import io.stackctl.cli.framework.FileErrors;
+import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Path;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code stackctl cluster backup}. */
+@Command(
+        description = "Back up the cluster state to an encrypted file",
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  stackctl cluster backup",
+            "  stackctl cluster backup -o /backup/today.backup --passphrase-file /etc/stackctl/passphrase",
+            "",
+            "The backup contains stacks and their history, secrets, configs, nodes, join tokens and the "
+                    + "root CA key. It does not contain named volumes, uploaded images or large project files.",
+            "The cluster keeps running during the backup. An existing file is never overwritten."
+        })
+public final class BackupClusterCommand implements Callable<Integer> {
+    private static final DateTimeFormatter STAMP =
+            DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss").withZone(ZoneOffset.UTC);
+
+    private final CommandContext context;
+
+    @Option(
+            names = {"-o", "--output"},
+            paramLabel = "FILE",
+            description = "File to write (default: stackctl-TIME.backup in the current directory)")
+    private String output = "";
+
+    @Mixin
+    private final PassphraseOption passphrase = new PassphraseOption();
+
+    public BackupClusterCommand(CommandContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public Integer call() throws Exception {
+        var name = output.isEmpty() ? "stackctl-" + STAMP.format(context.clock().instant()) + ".backup" : output;
+        try (var file = AtomicNewFile.at(Path.of(name))) {
+            var secret = passphrase.read(context, true);
+            try (var client = context.connect();
+                    var feed = client.disaster().backup(secret)) {
+                var label = feed.label();
+                long size = feed.writeTo(file.output());
+                file.keep();
+                printResult(name, label, size);
+            }
+        } catch (FileAlreadyExistsException there) {
+            throw CommandException.error(
+                    name + " already exists, and a backup never overwrites a file: choose another name with -o");
+        } catch (IOException failure) {
+            throw CommandException.error("cannot write " + name + ": " + FileErrors.reason(failure));
+        }
+        context.printLine(name);
+        return ExitCode.SUCCESS.number();
+    }
+
+    private void printResult(String name, Label label, long size) {
+        context.printNotice("cluster " + label.cluster() + " at revision " + label.revision() + ", " + size + " bytes: "
+                + contents(label) + ", join tokens and the root CA key");
+        context.printNotice(
+                "Named volumes and uploaded images are not included. After a restore, push the images again, and deploy projects with large bound files again.");
+        context.printNotice("");
+        context.printNotice("To restore it, run this command on a host that is not part of a cluster:");
+        context.printNotice("");
+        context.printNotice("    stackctl cluster restore --advertise-addr ADDRESS " + name);
+        context.printNotice("");
+        context.printNotice("Store the passphrase separately from the file. The backup cannot be read without it, and "
+                + "anyone who has both controls the cluster.");
+    }
+
+    /** Returns a summary such as {@code 3 nodes, 1 stack, ...}. */
+    static String contents(Label label) {
+        return String.join(
+                ", ",
+                count(label.nodes(), "node"),
+                count(label.stacks(), "stack"),
+                count(label.services(), "service"),
+                count(label.secrets(), "secret"),
+                count(label.configs(), "config"));
+    }
+
+    private static String count(int number, String what) {
+        return number + " " + what + (number == 1 ? "" : "s");
+    }
+}

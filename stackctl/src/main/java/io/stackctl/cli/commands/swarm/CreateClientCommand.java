@@ -1,0 +1,140 @@
+package io.stackctl.cli.commands.swarm;
+
+import io.stackctl.cli.commands.context.ContextCertificate;
+import io.stackctl.cli.framework.AtomicNewFile;
+import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.CommandException;
+import io.stackctl.cli.framework.ExitCode;
+import io.stackctl.cli.framework.FileErrors;
+import io.stackctl.cli.framework.ValidityOption;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code stackctl swarm client create}. */
+@Command(
+        description = "Create a client certificate for connecting to the swarm over tcp://",
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  stackctl swarm client create ci -o ci.pem",
+            "  stackctl swarm client create ci --role deploy --stack 'shop*'",
+            "  stackctl --host ssh://root@manager1 swarm client create ci --valid 90d -o ci.pem",
+            "  STACKCTL_HOST=tcp://manager1 STACKCTL_CERTIFICATE=ci.pem stackctl ls",
+            "  stackctl swarm client create laptop --docker-certs ~/.docker",
+            "  docker --tlsverify -H tcp://manager1:2376 service ls",
+            "",
+            "To use Docker's tools, open their port by starting the daemon with stackd --docker-listen 2376.",
+            "The private key is generated locally and is never sent to the cluster.",
+            "The file contains the certificate, its key and the swarm's root certificates. Anyone who has "
+                    + "it has the client's role. The default role, admin, equals root on every node.",
+            "The certificate is valid until it expires, it is revoked (swarm client rm), or the root CA "
+                    + "is rotated (swarm ca --rotate)."
+        })
+public final class CreateClientCommand implements Callable<Integer> {
+    private final CommandContext context;
+
+    @Parameters(paramLabel = "NAME", description = "Name of the certificate, such as its user or purpose")
+    private String name = "";
+
+    @Option(
+            names = {"-o", "--output"},
+            paramLabel = "FILE",
+            description =
+                    "File to write, readable only by you, or - for stdout (default: NAME.pem in the current directory)")
+    private String output = "";
+
+    @Option(
+            names = "--docker-certs",
+            paramLabel = "DIR",
+            description = "Write ca.pem, cert.pem and key.pem to this directory, for use with Docker's tools")
+    private String dockerDirectory = "";
+
+    @Mixin
+    private final ValidityOption valid = new ValidityOption();
+
+    @Mixin
+    private final GrantOptions access = new GrantOptions();
+
+    public CreateClientCommand(CommandContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public Integer call() throws Exception {
+        var life = valid.duration();
+        var grant = access.grant();
+        if (!dockerDirectory.isEmpty()) {
+            if (!grant.isAdmin()) {
+                throw CommandException.error(
+                        "--docker-certs needs the admin role, because Docker's tools can reach the engine");
+            }
+            return writeForDocker(Path.of(dockerDirectory), life);
+        }
+        if (output.equals("-")) {
+            if (context.terminal().outIsTerminal()) {
+                throw CommandException.error(
+                        "refusing to print a private key to a terminal: specify a file with -o, or redirect the output");
+            }
+            try (var client = context.connect()) {
+                context.print(client.certificates().issue(name, life, grant).text());
+            }
+            return ExitCode.SUCCESS.number();
+        }
+        var file = output.isEmpty() ? name + ".pem" : output;
+        try (var fresh = AtomicNewFile.at(Path.of(file));
+                var client = context.connect()) {
+            var issued = client.certificates().issue(name, life, grant);
+            fresh.output().write(issued.text().getBytes(StandardCharsets.UTF_8));
+            fresh.keep();
+            context.printNotice(ContextCertificate.summary(issued.client()));
+        } catch (FileAlreadyExistsException there) {
+            throw CommandException.error(file + " already exists: choose another file with -o");
+        } catch (IOException failure) {
+            throw CommandException.error("cannot write " + file + ": " + FileErrors.reason(failure));
+        }
+        context.printLine(file);
+        return ExitCode.SUCCESS.number();
+    }
+
+    /** Opens all three files before sending the request, so that no certificate is issued that cannot be saved. */
+    private int writeForDocker(Path directory, Duration life) throws Exception {
+        if (!output.isEmpty()) {
+            throw CommandException.error("conflicting options: cannot specify both --output and --docker-certs");
+        }
+        try {
+            Files.createDirectories(
+                    directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            try (var ca = AtomicNewFile.at(directory.resolve("ca.pem"));
+                    var certificate = AtomicNewFile.at(directory.resolve("cert.pem"));
+                    var key = AtomicNewFile.at(directory.resolve("key.pem"));
+                    var client = context.connect()) {
+                var issued = client.certificates().issue(name, life);
+                var files = issued.dockerFiles();
+                write(ca, files.roots());
+                write(certificate, files.certificate());
+                write(key, files.key());
+                context.printNotice(ContextCertificate.summary(issued.client()));
+            }
+        } catch (FileAlreadyExistsException there) {
+            throw CommandException.error(there.getFile() + " already exists: choose another directory");
+        } catch (IOException failure) {
+            throw CommandException.error("cannot write to " + directory + ": " + FileErrors.reason(failure));
+        }
+        context.printLine(directory.toString());
+        return ExitCode.SUCCESS.number();
+    }
+
+    private static void write(AtomicNewFile file, String text) throws IOException {
+        file.output().write(text.getBytes(StandardCharsets.US_ASCII));
+        file.keep();
+    }
+}

@@ -1,0 +1,120 @@
+package io.stackctl.cli.commands.swarm;
+
+import io.stackctl.cli.client.ClusterClient;
+import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.client.connection.HostAddress;
+import io.stackctl.cli.client.connection.Limits;
+import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.CommandException;
+import io.stackctl.cli.framework.FileErrors;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Starts this installation's daemon in its own session, so that it outlives the terminal. The daemon logs to a file in
+ * the data directory; if it fails to start, the end of that file is reported.
+ */
+final class DaemonStart {
+    private static final String HOME = "stackctl.home";
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+
+    private final CommandContext context;
+    private final Path dataDirectory;
+    private final Optional<String> engine;
+
+    DaemonStart(CommandContext context, Path dataDirectory, Optional<String> engine) {
+        this.context = context;
+        this.dataDirectory = dataDirectory;
+        this.engine = engine;
+    }
+
+    /** Starts the daemon and returns a client once it responds. */
+    ClusterClient run() throws CommandException, InterruptedException {
+        if (!(context.host() instanceof HostAddress.Unix)) {
+            throw CommandException.error("cannot start the daemon on a remote host: run the command on that host");
+        }
+        Path program = program();
+        Path log = dataDirectory.resolve("stackd.log");
+        try {
+            Files.createDirectories(dataDirectory);
+            if (!Files.exists(log)) {
+                Files.createFile(
+                        log, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+            }
+            long before = Files.size(log);
+            var process = new ProcessBuilder(command(program))
+                    .redirectInput(new java.io.File("/dev/null"))
+                    .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
+                    .redirectErrorStream(true)
+                    .start();
+            context.printNotice("starting the daemon (process " + process.pid() + ", log in " + log + ")");
+            return await(process, new DaemonLog(log, before));
+        } catch (IOException failure) {
+            throw CommandException.error("cannot start " + program + ": " + FileErrors.reason(failure));
+        }
+    }
+
+    private Path program() throws CommandException {
+        String home = System.getProperty(HOME, "");
+        Path program = Path.of(home, "bin", "stackd");
+        if (home.isEmpty() || !Files.isExecutable(program)) {
+            throw CommandException.error("no daemon is running at " + context.host()
+                    + ", and stackd is not installed next to stackctl; start stackd and try again");
+        }
+        return program;
+    }
+
+    private List<String> command(Path program) throws CommandException {
+        var command = new ArrayList<String>();
+        if (Files.isExecutable(Path.of("/usr/bin/setsid"))) {
+            command.add("/usr/bin/setsid");
+        }
+        command.addAll(List.of(
+                program.toString(),
+                "--data-dir",
+                dataDirectory.toString(),
+                "--host",
+                context.host().toString()));
+        engine.ifPresent(address -> command.addAll(List.of("--docker-host", address)));
+        return command;
+    }
+
+    private ClusterClient await(Process process, DaemonLog log) throws CommandException, InterruptedException {
+        long end = System.nanoTime() + Limits.DAEMON_START.toNanos();
+        while (System.nanoTime() < end) {
+            try {
+                return awaitStatus();
+            } catch (ClusterException notYet) {
+                if (process.waitFor(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
+                    throw failed("the daemon exited with code " + process.exitValue(), log);
+                }
+            }
+        }
+        throw failed("the daemon did not respond within " + Limits.DAEMON_START.toSeconds() + " s", log);
+    }
+
+    /**
+     * Waits for a status response, because the daemon listens before it has rejoined its cluster, which can still fail.
+     */
+    private ClusterClient awaitStatus() throws CommandException, ClusterException, InterruptedException {
+        var client = context.connect();
+        try {
+            client.status();
+            return client;
+        } catch (ClusterException notYet) {
+            client.close();
+            throw notYet;
+        }
+    }
+
+    private static CommandException failed(String what, DaemonLog log) {
+        return CommandException.error(what + log.cause());
+    }
+}

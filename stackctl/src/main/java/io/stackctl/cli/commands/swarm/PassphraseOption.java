@@ -1,0 +1,78 @@
+package io.stackctl.cli.commands.swarm;
+
+import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.CommandException;
+import io.stackctl.cli.framework.FileErrors;
+import io.stackctl.cli.framework.Limits;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import picocli.CommandLine.Option;
+
+/**
+ * Reads a backup passphrase from a file, a systemd credential or a terminal prompt. It is never taken from the command
+ * line, which every user on the host can read.
+ */
+final class PassphraseOption {
+    private static final String CREDENTIALS = "CREDENTIALS_DIRECTORY";
+    private static final String CREDENTIAL = "stackctl-backup-passphrase";
+
+    @Option(
+            names = "--passphrase-file",
+            paramLabel = "file|-",
+            description = "Read the passphrase from the first line of this file, or - for stdin (default: the systemd "
+                    + "credential stackctl-backup-passphrase, otherwise prompt)")
+    private String file = "";
+
+    /** {@code twice} asks for confirmation, to catch typos in a new passphrase. */
+    String read(CommandContext context, boolean twice) throws CommandException {
+        var text = given(context);
+        var passphrase = text.isPresent() ? text.get() : prompt(context, twice);
+        if (passphrase.length() < Limits.PASSPHRASE_LEAST) {
+            throw CommandException.error(
+                    "the passphrase is too short: it must have at least " + Limits.PASSPHRASE_LEAST + " characters");
+        }
+        return passphrase;
+    }
+
+    private Optional<String> given(CommandContext context) throws CommandException {
+        if (file.equals("-")) {
+            return Optional.of(firstLine("standard input", context.terminal()::in));
+        }
+        if (!file.isEmpty()) {
+            return Optional.of(firstLine(file, () -> Files.newInputStream(Path.of(file))));
+        }
+        var credential = Path.of(context.environment().getOrDefault(CREDENTIALS, ""), CREDENTIAL);
+        return context.environment().containsKey(CREDENTIALS) && Files.exists(credential)
+                ? Optional.of(firstLine(credential.toString(), () -> Files.newInputStream(credential)))
+                : Optional.empty();
+    }
+
+    private interface Opening {
+        InputStream open() throws IOException;
+    }
+
+    private static String firstLine(String name, Opening opening) throws CommandException {
+        try (var in = opening.open()) {
+            var text = new String(in.readNBytes(Limits.PASSPHRASE_BYTES), StandardCharsets.UTF_8);
+            return text.lines().findFirst().orElse("");
+        } catch (IOException failure) {
+            throw CommandException.error("cannot read " + name + ": " + FileErrors.reason(failure));
+        }
+    }
+
+    private static String prompt(CommandContext context, boolean twice) throws CommandException {
+        var first = context.terminal()
+                .hidden("Backup passphrase: ")
+                .orElseThrow(() -> CommandException.error("no passphrase given: provide one with --passphrase-file"));
+        if (twice
+                && !first.equals(
+                        context.terminal().hidden("Repeat the passphrase: ").orElse(""))) {
+            throw CommandException.error("the passphrases do not match");
+        }
+        return first;
+    }
+}

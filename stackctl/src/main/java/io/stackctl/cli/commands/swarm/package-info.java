@@ -1,0 +1,5 @@
+/** Commands for the cluster itself: init, join, leave, locks, certificates, backup and recovery. */
+@NullMarked
+package io.stackctl.cli.commands.swarm;
+
+import org.jspecify.annotations.NullMarked;

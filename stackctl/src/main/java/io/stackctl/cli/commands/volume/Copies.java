@@ -1,0 +1,59 @@
+package io.stackctl.cli.commands.volume;
+
+import io.stackctl.cli.client.ClusterClient;
+import io.stackctl.cli.client.VolumeClient;
+import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.client.state.VolumeState;
+import io.stackctl.cli.framework.CommandContext;
+import java.util.List;
+import java.util.Optional;
+
+/** Selects volumes and their copies from a listing. */
+final class Copies {
+    private static final int SHORT_ID = 12;
+
+    private Copies() {}
+
+    static Optional<VolumeState> named(VolumeClient.Listed listed, String name) {
+        return listed.volumes().stream()
+                .filter(volume -> volume.name().equals(name))
+                .findFirst();
+    }
+
+    static String missing(String name) {
+        return "no such volume: " + name;
+    }
+
+    static void warn(CommandContext context, VolumeClient.Listed listed) {
+        listed.warnings().forEach(warning -> context.printNotice("warning: " + warning + "; it may have more volumes"));
+    }
+
+    /** The copies on the node with that host name, ID or ID prefix; all of them if {@code node} is empty. */
+    static List<VolumeState.Copy> on(List<VolumeState.Copy> copies, String node) {
+        var exact = copies.stream()
+                .filter(copy -> node.isEmpty()
+                        || copy.hostname().equals(node)
+                        || copy.nodeId().equals(node))
+                .toList();
+        // A short prefix is more likely the name of a node that has no copy.
+        return exact.isEmpty() && node.length() >= SHORT_ID
+                ? copies.stream().filter(copy -> copy.nodeId().startsWith(node)).toList()
+                : exact;
+    }
+
+    /** Resolves {@code self}, which only the manager that was asked knows. */
+    static String node(ClusterClient client, String name) throws ClusterException, InterruptedException {
+        return name.equals("self") ? client.nodes().self() : name;
+    }
+
+    static String several(String name, List<VolumeState.Copy> copies) {
+        return "volume " + name + " has several copies: "
+                + String.join(
+                        ", ",
+                        copies.stream()
+                                .map(copy ->
+                                        copy.hostname() + " (" + copy.status() + ", node ID " + copy.nodeId() + ")")
+                                .toList())
+                + "; select one with --node";
+    }
+}

@@ -1,0 +1,46 @@
+package io.stackctl.cli.commands.volume;
+
+import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.ExitCode;
+import io.stackctl.cli.framework.FilterOption;
+import io.stackctl.cli.framework.ListOptions;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code stackctl volume ls}. */
+@Command(
+        description = "List the named volumes of all nodes",
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  stackctl volume ls",
+            "  stackctl volume ls --filter status=old",
+            "",
+            "Filters: dangling, driver, label, name, node, service, stack, status."
+        })
+public final class ListVolumesCommand implements Callable<Integer> {
+    private final CommandContext context;
+
+    @Mixin
+    private final ListOptions list = new ListOptions();
+
+    @Mixin
+    private final FilterOption filter = new FilterOption();
+
+    public ListVolumesCommand(CommandContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public Integer call() throws Exception {
+        var filters = VolumeRows.filters(filter.flags);
+        var listing = list.listing(VolumeRows.LAYOUT);
+        try (var client = context.connect()) {
+            var listed = client.volumes().list(List.of(), !list.namesOnly());
+            context.print(listing.print(VolumeRows.of(listed.volumes(), filters, list.namesOnly())));
+            Copies.warn(context, listed);
+        }
+        return ExitCode.SUCCESS.number();
+    }
+}

@@ -1,0 +1,68 @@
+package io.stackctl.cli.commands.volume;
+
+import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.CommandException;
+import io.stackctl.cli.framework.ExitCode;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code stackctl volume move}. */
+@Command(
+        description = "Move a volume and the tasks that mount it to another node",
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  stackctl volume move shop_data node2",
+            "  stackctl volume move --use-existing shop_data node1",
+            "",
+            "Stops the tasks, copies and verifies the data, and starts the tasks on NODE.",
+            "The old copy stays until you remove it. Interrupting the command abandons the move."
+        })
+public final class MoveVolumeCommand implements Callable<Integer> {
+    private final CommandContext context;
+
+    @Parameters(index = "0", paramLabel = "VOLUME", description = "Volume name")
+    private String name = "";
+
+    @Parameters(index = "1", paramLabel = "NODE", description = "Target node")
+    private String target = "";
+
+    @Option(names = "--from", paramLabel = "NODE", description = "The node to move from, if the volume is on several")
+    private String from = "";
+
+    @Option(names = "--use-existing", description = "Switch to the copy that NODE already has, without copying")
+    private boolean useExisting;
+
+    @Mixin
+    private final WriteOptions options = new WriteOptions();
+
+    public MoveVolumeCommand(CommandContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public Integer call() throws Exception {
+        if (useExisting && options.replace) {
+            throw CommandException.error("--use-existing and --replace cannot be used together");
+        }
+        try (var client = context.connect();
+                var progress = new TransferProgress(context, options.quiet, 0)) {
+            try {
+                client.volumes()
+                        .move(
+                                name,
+                                Copies.node(client, from),
+                                Copies.node(client, target),
+                                useExisting,
+                                options.writing(),
+                                progress);
+            } catch (ClusterException failure) {
+                throw progress.explained(failure, name);
+            }
+        }
+        return ExitCode.SUCCESS.number();
+    }
+}

@@ -1,0 +1,60 @@
+package io.stackctl.cli.commands.volume;
+
+import io.stackctl.cli.client.VolumeClient;
+import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.transfer.TransferLine;
+
+/** Prints a transfer's progress to stderr: one updating line on a terminal, otherwise a line every few seconds. */
+final class TransferProgress implements VolumeClient.Progress, AutoCloseable {
+    private final TransferLine line;
+    private final long size;
+    private boolean stepped;
+    private boolean committed;
+
+    /** {@code size}: the total if only the client knows it, otherwise 0. */
+    TransferProgress(CommandContext context, boolean quiet, long size) {
+        this.line = new TransferLine(context, quiet);
+        this.size = size;
+    }
+
+    @Override
+    public void step(String text) {
+        stepped = true;
+        line.step(text);
+    }
+
+    @Override
+    public void warning(String text) {
+        line.printNotice("warning: " + text);
+    }
+
+    @Override
+    public void committed(String text) {
+        committed = true;
+        step(text);
+    }
+
+    @Override
+    public void copied(long bytes, long expected) {
+        line.copied(bytes, Math.max(expected, size));
+    }
+
+    /** Adds what a failure in the middle of an import or a move means for the data. */
+    ClusterException explained(ClusterException failure, String volume) {
+        if (!stepped || committed) {
+            return failure;
+        }
+        return new ClusterException(
+                failure.reason(),
+                failure.getMessage()
+                        + "\nThe transfer did not finish. The services restart within a minute with a complete"
+                        + " copy; check it with: stackctl volume ls --filter name=" + volume,
+                failure.details());
+    }
+
+    @Override
+    public void close() {
+        line.close();
+    }
+}

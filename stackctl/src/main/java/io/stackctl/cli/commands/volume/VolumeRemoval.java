@@ -1,0 +1,121 @@
+package io.stackctl.cli.commands.volume;
+
+import io.stackctl.cli.client.ClusterClient;
+import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.client.state.VolumeState;
+import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.CommandException;
+import io.stackctl.cli.framework.Confirmation;
+import io.stackctl.spec.Namespace;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** A list of volume copies to delete. */
+public final class VolumeRemoval {
+    private final CommandContext context;
+    private final ClusterClient client;
+    private final List<Entry> entries = new ArrayList<>();
+
+    private record Entry(String volume, VolumeState.Copy copy) {}
+
+    VolumeRemoval(CommandContext context, ClusterClient client) {
+        this.context = context;
+        this.client = client;
+    }
+
+    /** The volumes that the stacks own. External volumes, and those that other services mount, are left out. */
+    public static VolumeRemoval ofStacks(CommandContext context, ClusterClient client, List<String> stacks)
+            throws ClusterException, InterruptedException {
+        var listed = client.volumes().list(List.of(), true);
+        Copies.warn(context, listed);
+        var leaving = new ArrayList<String>();
+        for (var service : client.services(Optional.empty(), List.of()).services()) {
+            if (stacks.contains(service.spec().labels().getOrDefault(Namespace.LABEL, ""))) {
+                leaving.add(service.name());
+            }
+        }
+        var removal = new VolumeRemoval(context, client);
+        for (var volume : listed.volumes()) {
+            if (!stacks.contains(volume.stack())) {
+                continue;
+            }
+            var others = volume.services().stream()
+                    .filter(service -> !leaving.contains(service))
+                    .toList();
+            if (!others.isEmpty()) {
+                context.printNotice(
+                        "Keeping volume " + volume.name() + ", which is also used by " + String.join(", ", others));
+            } else if (volume.copies().stream().anyMatch(copy -> !copy.driver().equals("local"))) {
+                context.printNotice("Keeping volume " + volume.name() + ", which belongs to a volume plugin");
+            } else {
+                removal.add(volume.name(), volume.copies());
+            }
+        }
+        return removal;
+    }
+
+    void add(String volume, List<VolumeState.Copy> copies) {
+        copies.forEach(copy -> entries.add(new Entry(volume, copy)));
+    }
+
+    /** Lists the copies and asks, if there are any. */
+    public void confirm() throws CommandException {
+        if (!entries.isEmpty()) {
+            var lines = entries.stream()
+                    .map(entry -> "  " + VolumeRows.describe(entry.volume(), entry.copy()))
+                    .toList();
+            Confirmation.require(context, "This permanently deletes the data of:\n" + String.join("\n", lines));
+        }
+    }
+
+    /** Deletes the copies as the last part of removing their stacks. */
+    public void runForStacks() throws CommandException, InterruptedException {
+        var errors = new ArrayList<String>();
+        for (var entry : entries) {
+            context.printLine(
+                    "Removing volume " + entry.volume() + " on " + entry.copy().hostname());
+            remove(entry).ifPresent(errors::add);
+        }
+        fail(errors);
+    }
+
+    /** Deletes the copies, prints the name of each volume that had no error, and fails with all errors. */
+    void run(List<String> earlierErrors) throws CommandException, InterruptedException {
+        var errors = new ArrayList<>(earlierErrors);
+        for (var volume : entries.stream().map(Entry::volume).distinct().toList()) {
+            int before = errors.size();
+            // Current copies go first: if one is in use, the old ones are kept too.
+            for (var entry : entries.stream()
+                    .filter(each -> each.volume().equals(volume))
+                    .sorted(Comparator.comparing(each -> !each.copy().isCurrent()))
+                    .toList()) {
+                if (errors.size() == before) {
+                    remove(entry).ifPresent(errors::add);
+                }
+            }
+            if (errors.size() == before) {
+                context.printLine(volume);
+            }
+        }
+        fail(errors);
+    }
+
+    private Optional<String> remove(Entry entry) throws InterruptedException {
+        try {
+            client.volumes().remove(entry.volume(), entry.copy().nodeId());
+            return Optional.empty();
+        } catch (ClusterException failure) {
+            return Optional.of(
+                    "cannot remove " + entry.volume() + " on " + entry.copy().hostname() + ": " + failure.getMessage());
+        }
+    }
+
+    private void fail(List<String> errors) throws CommandException {
+        context.terminal().flush();
+        if (!errors.isEmpty()) {
+            throw CommandException.error(String.join("\n", errors));
+        }
+    }
+}

@@ -1,0 +1,164 @@
+package io.stackctl.cli.commands.volume;
+
+import io.stackctl.cli.client.state.VolumeState;
+import io.stackctl.cli.listing.Cells;
+import io.stackctl.cli.listing.Filters;
+import io.stackctl.cli.listing.RowBuilder;
+import io.stackctl.cli.output.Layout;
+import io.stackctl.cli.output.NaturalOrder;
+import io.stackctl.inspect.Fields;
+import io.stackctl.template.Value;
+import io.stackctl.text.ByteSizes;
+import java.util.List;
+import java.util.Map;
+
+/** The output of {@code stackctl volume ls}, which has a row for each copy, and of {@code volume inspect}. */
+public final class VolumeRows {
+    public static final Layout LAYOUT = Layout.of(
+            "{{.Name}}\t{{.Node}}\t{{.Status}}\t{{.Size}}\t{{.Services}}",
+            "{{.Name}}",
+            "name: {{.Name}}\nnode: {{.Node}}\nstatus: {{.Status}}\nsize: {{.Size}}\n",
+            "Name",
+            "VOLUME NAME",
+            "Node",
+            "NODE",
+            "NodeID",
+            "NODE ID",
+            "Status",
+            "STATUS",
+            "Size",
+            "SIZE",
+            "Services",
+            "USED BY",
+            "Stack",
+            "STACK",
+            "Driver",
+            "DRIVER",
+            "Mountpoint",
+            "MOUNTPOINT",
+            "Labels",
+            "LABELS");
+
+    private static final List<String> STATUSES =
+            List.of("current", "old", "incomplete", "moving", "receiving", "untracked");
+
+    private VolumeRows() {}
+
+    public static Filters filters(List<String> flags) {
+        var filters = Filters.parse(flags, "dangling", "driver", "label", "name", "node", "service", "stack", "status");
+        filters.check("dangling", List.of("true", "false", "1", "0"));
+        filters.check("status", STATUSES);
+        return filters;
+    }
+
+    /** {@code oncePerVolume} keeps only the first matching copy, for a list of names. */
+    public static List<Value.Struct> of(List<VolumeState> volumes, Filters filters, boolean oncePerVolume) {
+        return volumes.stream()
+                .sorted(NaturalOrder.by(VolumeState::name))
+                .flatMap(volume -> copies(volume).stream()
+                        .filter(copy -> fits(volume, copy, filters))
+                        .limit(oncePerVolume ? 1 : Long.MAX_VALUE)
+                        .map(copy -> row(volume, copy)))
+                .toList();
+    }
+
+    private static List<VolumeState.Copy> copies(VolumeState volume) {
+        return volume.copies().stream()
+                .sorted(NaturalOrder.by(VolumeState.Copy::hostname))
+                .toList();
+    }
+
+    private static boolean fits(VolumeState volume, VolumeState.Copy copy, Filters filters) {
+        var services = services(volume, copy);
+        return filters.any("name", volume.name()::contains)
+                && filters.any("node", node -> node.equals(copy.hostname()) || node.equals(copy.nodeId()))
+                && filters.any("driver", copy.driver()::equals)
+                && filters.any("stack", volume.stack()::equals)
+                && filters.any("service", services::contains)
+                && filters.any("status", copy.status()::equalsIgnoreCase)
+                && filters.any(
+                        "dangling",
+                        wanted -> (wanted.equalsIgnoreCase("true") || wanted.equals("1")) == services.isEmpty())
+                && filters.labels("label", copy.labels());
+    }
+
+    private static List<String> services(VolumeState volume, VolumeState.Copy copy) {
+        return List.of("old", "incomplete").contains(copy.status()) ? List.of() : volume.services();
+    }
+
+    private static Value.Struct row(VolumeState volume, VolumeState.Copy copy) {
+        return new RowBuilder()
+                .put("Name", volume.name())
+                .put("Node", copy.hostname())
+                .put("NodeID", copy.nodeId())
+                .put("Status", status(copy))
+                .put("Size", size(copy))
+                .put("Services", String.join(",", services(volume, copy)))
+                .put("Stack", volume.stack())
+                .put("Driver", copy.driver())
+                .put(
+                        "Mountpoint",
+                        copy.found().map(VolumeState.Details::mountpoint).orElse(""))
+                .put("Labels", Cells.labels(copy.labels()))
+                .put("Label", Cells.label(copy.labels()))
+                .row();
+    }
+
+    private static String status(VolumeState.Copy copy) {
+        return copy.status()
+                + (!copy.responded() ? " (no response)" : copy.found().isEmpty() ? " (missing)" : "");
+    }
+
+    private static String size(VolumeState.Copy copy) {
+        return copy.size().map(bytes -> ByteSizes.rounded(bytes, 1)).orElse("N/A");
+    }
+
+    /** One line about a copy, such as {@code shop_data on node1 (current, 38MiB)}. */
+    public static String describe(String volume, VolumeState.Copy copy) {
+        return volume + " on " + copy.hostname() + " (" + status(copy)
+                + (copy.size().isPresent() ? ", " + size(copy) : "") + ")";
+    }
+
+    public static Value.Struct details(VolumeState volume) {
+        return new Fields()
+                .put("Name", Value.of(volume.name()))
+                .put("Stack", Value.of(volume.stack()))
+                .put("Services", Value.of(volume.services()))
+                .objects("Copies", copies(volume), VolumeRows::details)
+                .value();
+    }
+
+    /** The size is -1 if it is unknown, as in the Docker Engine API. */
+    private static Fields details(VolumeState.Copy copy) {
+        return new Fields()
+                .put("Node", Value.of(copy.hostname()))
+                .put("NodeID", Value.of(copy.nodeId()))
+                .put("Status", Value.of(copy.status()))
+                .put("Responded", Value.of(copy.responded()))
+                .put("Exists", Value.of(copy.found().isPresent()))
+                .put("Size", Value.of(copy.size().orElse(-1L).longValue()))
+                .put("Driver", Value.of(copy.driver()))
+                .put(
+                        "Mountpoint",
+                        Value.of(copy.found()
+                                .map(VolumeState.Details::mountpoint)
+                                .orElse("")))
+                .put(
+                        "CreatedAt",
+                        Value.of(
+                                copy.found().map(VolumeState.Details::createdAt).orElse("")))
+                .put("Labels", Value.of(copy.labels()))
+                .put(
+                        "Options",
+                        Value.of(copy.found().map(VolumeState.Details::options).orElse(Map.of())));
+    }
+
+    public static String pretty(VolumeState volume) {
+        var text = new StringBuilder("Name:     " + volume.name() + "\nStack:    " + volume.stack() + "\nUsed by:  "
+                + String.join(", ", volume.services()) + "\nCopies:\n");
+        copies(volume)
+                .forEach(copy ->
+                        text.append(' ').append(describe(volume.name(), copy)).append('\n'));
+        return text.toString();
+    }
+}

@@ -1,5 +1,0 @@
-/** Commands for secrets and configs. */
-@NullMarked
-package io.stackctl.cli.content;
-
-import org.jspecify.annotations.NullMarked;

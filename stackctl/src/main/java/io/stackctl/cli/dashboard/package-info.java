@@ -1,8 +1,0 @@
-/**
- * The web page of {@code stackctl dashboard}. {@link io.stackctl.cli.dashboard.DashboardServer} serves it on localhost
- * only and queries the cluster over the user's own connection.
- */
-@NullMarked
-package io.stackctl.cli.dashboard;
-
-import org.jspecify.annotations.NullMarked;

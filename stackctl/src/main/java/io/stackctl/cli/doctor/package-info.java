@@ -1,8 +1,0 @@
-/**
- * The checks of {@code stackctl doctor}: the host, the daemon's data directory and the cluster. Checks change nothing;
- * each returns findings with a remedy. Entry point: {@link io.stackctl.cli.doctor.Finding}.
- */
-@NullMarked
-package io.stackctl.cli.doctor;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,31 @@
+package io.stackctl.cli.framework;
+
+import java.util.List;
+
+/** The sections of {@code stackctl --help} and of the CLI reference. Every visible top-level command is in one. */
+public enum CommandCategory {
+    COMMON("Common", "deploy diff ls services ps logs exec rollback rm doctor"),
+    MANAGEMENT("Management", "cluster config context image network node secret service stack swarm volume"),
+    RELEASE("Release", "history promote abort stop start rebalance"),
+    MONITORING("Monitoring", "dashboard events notify top inspect info"),
+    CONTAINER("Container", "run attach cp"),
+    COMPOSE("Compose File", "validate explain convert export import"),
+    OTHER("Other", "completion version help dial-stdio");
+
+    private final String title;
+    private final String commands;
+
+    CommandCategory(String title, String commands) {
+        this.title = title;
+        this.commands = commands;
+    }
+
+    /** Such as {@code Common Commands}. */
+    public String title() {
+        return title + " Commands";
+    }
+
+    public List<String> commands() {
+        return List.of(commands.split(" ", -1));
+    }
+}

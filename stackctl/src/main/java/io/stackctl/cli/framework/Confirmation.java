@@ -1,0 +1,34 @@
+package io.stackctl.cli.framework;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
+
+/** Asks before data is deleted or given up. */
+public final class Confirmation {
+    private static final int RESPONSE_BYTES = 64;
+
+    private Confirmation() {}
+
+    /** Prints the text, reads a line from stdin, and fails unless that is yes. */
+    public static void require(CommandContext context, String text) throws CommandException {
+        context.printNotice(text);
+        context.terminal().err().print("Are you sure you want to continue? [y/N] ");
+        context.terminal().flush();
+        var input = new StringBuilder();
+        try {
+            var in = context.terminal().in();
+            for (int next = in.read(); next >= 0 && next != '\n' && input.length() < RESPONSE_BYTES; next = in.read()) {
+                input.append((char) next);
+            }
+        } catch (IOException _) {
+            input.setLength(0);
+        }
+        if (!context.terminal().inIsTerminal()) {
+            context.printNotice("");
+        }
+        if (!List.of("y", "yes").contains(input.toString().strip().toLowerCase(Locale.ROOT))) {
+            throw CommandException.error("not confirmed, so nothing was changed; use --yes to skip the question");
+        }
+    }
+}

@@ -1,0 +1,30 @@
+package io.stackctl.cli.framework;
+
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The one place where the CLI escapes its output, so that no command can forget to. Text ({@code print}, {@code println}, {@code
+ * printf}) is escaped. Bytes ({@code write}) pass unchanged: they carry archives, container streams and the CLI's own control sequences.
+ */
+final class EscapingPrintStream extends PrintStream {
+    private final UnaryOperator<String> escape;
+
+    EscapingPrintStream(PrintStream target, UnaryOperator<String> escape) {
+        super(target, false, StandardCharsets.UTF_8);
+        this.escape = escape;
+    }
+
+    /** {@code println}, {@code append} and {@code printf} of a subclass all end up here. */
+    @Override
+    public void print(@Nullable String text) {
+        super.print(escape.apply(String.valueOf(text)));
+    }
+
+    @Override
+    public void print(@Nullable Object value) {
+        print(String.valueOf(value));
+    }
+}

@@ -1,0 +1,102 @@
+package io.stackctl.cli.framework;
+
+import io.stackctl.cli.client.connection.HostAddress;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ScopeType;
+
+/** Options that every command accepts, before or after the command name. */
+public final class GlobalOptions {
+    public static final String HOST_VARIABLE = "STACKCTL_HOST";
+    public static final String CONTEXT_VARIABLE = "STACKCTL_CONTEXT";
+    static final String CERTIFICATE_VARIABLE = "STACKCTL_CERTIFICATE";
+
+    @Option(
+            names = {"-H", "--host"},
+            scope = ScopeType.INHERIT,
+            paramLabel = "ADDRESS",
+            description = "Daemon to connect to: unix:///PATH, ssh://[USER@]HOST or tcp://HOST[:2377] (default: "
+                    + "$STACKCTL_HOST, or the context's host)")
+    public String host = "";
+
+    @Option(
+            names = "--context",
+            scope = ScopeType.INHERIT,
+            paramLabel = "CONTEXT",
+            description = "Name of the context to use (default: $STACKCTL_CONTEXT, or the context set with \"stackctl "
+                    + "context use\")")
+    public String context = "";
+
+    @Option(
+            names = "--certificate",
+            scope = ScopeType.INHERIT,
+            paramLabel = "FILE",
+            description =
+                    "Client certificate for a tcp:// host (default: the context's certificate, or $STACKCTL_CERTIFICATE)")
+    public String certificate = "";
+
+    @Option(
+            names = "--color",
+            scope = ScopeType.INHERIT,
+            paramLabel = "WHEN",
+            description = "When to color output: auto, always or never (default: auto)")
+    ColorChoice color = ColorChoice.AUTO;
+
+    @Option(
+            names = "--stale",
+            scope = ScopeType.INHERIT,
+            description = "Read the manager's local state, even without a quorum, and report how old it is")
+    boolean stale;
+
+    /** Resolves the daemon's address from the command line, then the environment, then {@code context use}. */
+    HostAddress address(Map<String, String> environment, NamedContexts contexts) throws CommandException {
+        return withCertificate(host(environment, contexts), environment);
+    }
+
+    /** {@code --certificate} overrides the context's certificate, which overrides the environment variable. */
+    private HostAddress withCertificate(HostAddress address, Map<String, String> environment) throws CommandException {
+        if (!(address instanceof HostAddress.Tcp tcp)) {
+            if (!certificate.isEmpty()) {
+                throw CommandException.error("--certificate applies only to tcp:// hosts, but the host is " + address);
+            }
+            return address;
+        }
+        if (!certificate.isEmpty()) {
+            return tcp.with(Path.of(certificate));
+        }
+        var variable = environment.getOrDefault(CERTIFICATE_VARIABLE, "");
+        return tcp.certificate().isPresent() || variable.isEmpty() ? tcp : tcp.with(Path.of(variable));
+    }
+
+    private HostAddress host(Map<String, String> environment, NamedContexts contexts) throws CommandException {
+        if (!host.isEmpty() && !context.isEmpty()) {
+            throw CommandException.error("conflicting options: cannot specify both --host and --context");
+        }
+        var named = named(environment, contexts);
+        return named.isPresent()
+                ? contexts.host(named.get())
+                : parsed(host.isEmpty() ? environment.getOrDefault(HOST_VARIABLE, "") : host);
+    }
+
+    /** Returns the context that provides the daemon's address; empty if a host was specified instead. */
+    Optional<String> named(Map<String, String> environment, NamedContexts contexts) throws CommandException {
+        if (!host.isEmpty()) {
+            return Optional.empty();
+        }
+        var named = context.isEmpty() ? environment.getOrDefault(CONTEXT_VARIABLE, "") : context;
+        if (!named.isEmpty()) {
+            return Optional.of(named);
+        }
+        return environment.getOrDefault(HOST_VARIABLE, "").isEmpty()
+                ? Optional.of(contexts.current())
+                : Optional.empty();
+    }
+
+    public static HostAddress parsed(String text) throws CommandException {
+        return HostAddress.parse(text)
+                .orElseThrow(() -> CommandException.error("invalid host " + text
+                        + ": expected unix:///path/to/daemon.sock, ssh://[USER@]HOST[:PORT] or tcp://HOST[:PORT]"));
+    }
+}

@@ -1,0 +1,29 @@
+package io.stackctl.cli.framework;
+
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * Prints what continues in the cluster when the user interrupts a wait. The JVM itself turns SIGINT into exit code 130;
+ * the message is printed from a shutdown hook.
+ */
+public final class Interruption implements AutoCloseable {
+    private final AtomicBoolean over = new AtomicBoolean();
+
+    /** Runs {@code report} on another thread if the process is terminated before {@link #close}. */
+    public Interruption(Runnable report) {
+        Runtime.getRuntime()
+                .addShutdownHook(new Thread(
+                        () -> {
+                            if (over.compareAndSet(false, true)) {
+                                report.run();
+                            }
+                        },
+                        "stackctl-interrupted"));
+    }
+
+    /** Marks the wait as finished, so that nothing is printed at shutdown. */
+    @Override
+    public void close() {
+        over.set(true);
+    }
+}

@@ -1,0 +1,35 @@
+package io.stackctl.cli.framework;
+
+import io.stackctl.cli.output.Layout;
+import io.stackctl.cli.output.Listing;
+import io.stackctl.cli.output.Output;
+import java.util.Optional;
+import picocli.CommandLine.Mixin;
+
+/** The {@code --format}, {@code --output} and {@code --quiet} options of list commands. */
+public final class ListOptions {
+    @Mixin
+    private final FormatOptions format = new FormatOptions();
+
+    @Mixin
+    private final QuietOption quiet = new QuietOption();
+
+    public Listing listing(Layout layout) throws CommandException {
+        return new Listing(layout, format.output(), quiet.quiet);
+    }
+
+    /**
+     * Like {@link #listing(Layout)}, but defaults to the template {@code row}, without headers, if the user chose no
+     * format.
+     */
+    public Listing listing(Layout layout, String row) throws CommandException {
+        var wanted = format.output();
+        boolean usual = wanted.equals(new Output.Table(Optional.empty())) && !quiet.quiet;
+        return new Listing(layout, usual ? new Output.Template(row) : wanted, quiet.quiet);
+    }
+
+    /** Whether the user asked for {@code --quiet} without a template. */
+    public boolean namesOnly() {
+        return quiet.quiet && format.format.isEmpty();
+    }
+}

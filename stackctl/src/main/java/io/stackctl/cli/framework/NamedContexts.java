@@ -1,0 +1,228 @@
+package io.stackctl.cli.framework;
+
+import io.stackctl.cli.client.connection.HostAddress;
+import java.io.IOException;
+import java.io.StringReader;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.stream.Stream;
+
+/**
+ * Stores the user's contexts, one file each, in the configuration directory. The {@code default} context is the local
+ * daemon and has no file. Naming rules are the same as Docker's.
+ */
+public final class NamedContexts {
+    public static final String DEFAULT = "default";
+    private static final String SHAPE = "[a-zA-Z0-9][a-zA-Z0-9_.+-]+";
+    private static final String SUFFIX = ".properties";
+    private static final String CURRENT = "current";
+
+    private final Path directory;
+
+    private NamedContexts(Path directory) {
+        this.directory = directory;
+    }
+
+    /** A named connection to a cluster. {@code description} may be empty. */
+    public record NamedContext(String name, String description, HostAddress host) {}
+
+    /** Uses {@code STACKCTL_CONFIG} if it is set, otherwise the XDG configuration directory. */
+    static NamedContexts of(Map<String, String> environment) {
+        var own = environment.getOrDefault("STACKCTL_CONFIG", "");
+        if (!own.isEmpty()) {
+            return new NamedContexts(Path.of(own));
+        }
+        var general = environment.getOrDefault("XDG_CONFIG_HOME", "");
+        var home = environment.getOrDefault("HOME", "/");
+        return new NamedContexts((general.isEmpty() ? Path.of(home, ".config") : Path.of(general)).resolve("stackctl"));
+    }
+
+    public HostAddress host(String name) throws CommandException {
+        return find(name).host();
+    }
+
+    public NamedContext find(String name) throws CommandException {
+        if (name.equals(DEFAULT)) {
+            return new NamedContext(DEFAULT, "The local daemon", HostAddress.DEFAULT);
+        }
+        check(name);
+        var properties = new Properties();
+        try {
+            properties.load(new StringReader(Files.readString(file(name))));
+        } catch (NoSuchFileException none) {
+            throw CommandException.error(
+                    "context \"" + name + "\" does not exist; list contexts with stackctl context ls");
+        } catch (IOException | IllegalArgumentException damaged) {
+            throw CommandException.error("cannot read " + file(name) + ": " + damaged.getMessage());
+        }
+        var host = HostAddress.parse(properties.getProperty("host", ""))
+                .orElseThrow(() -> CommandException.error(
+                        file(name) + " has no valid host: remove the context and create it again"));
+        return new NamedContext(name, properties.getProperty("description", ""), withCertificate(name, host));
+    }
+
+    private HostAddress withCertificate(String name, HostAddress host) {
+        if (!(host instanceof HostAddress.Tcp tcp)) {
+            return host;
+        }
+        var known = tcp.withManagers(managers(name));
+        return Files.exists(certificate(name)) ? known.with(certificate(name)) : known;
+    }
+
+    /** Returns all contexts, including {@code default}, sorted by name. */
+    public List<NamedContext> all() throws CommandException {
+        var all = new java.util.ArrayList<NamedContext>();
+        for (var name : names()) {
+            all.add(find(name));
+        }
+        return List.copyOf(all);
+    }
+
+    private List<String> names() throws CommandException {
+        var contexts = directory.resolve("contexts");
+        if (!Files.isDirectory(contexts)) {
+            return List.of(DEFAULT);
+        }
+        try (Stream<Path> files = Files.list(contexts)) {
+            var names = files.map(file -> file.getFileName().toString())
+                    .filter(name -> name.endsWith(SUFFIX))
+                    .map(name -> name.substring(0, name.length() - SUFFIX.length()));
+            return Stream.concat(Stream.of(DEFAULT), names).sorted().toList();
+        } catch (IOException failure) {
+            throw CommandException.error("cannot read " + contexts + ": " + FileErrors.reason(failure));
+        }
+    }
+
+    public boolean exists(String name) {
+        return name.equals(DEFAULT) || Files.exists(file(name));
+    }
+
+    /** Fails if the name is invalid or taken, or if the context limit has been reached. */
+    public void checkFree(String name) throws CommandException {
+        check(name);
+        if (exists(name)) {
+            throw CommandException.error("context \"" + name + "\" already exists");
+        }
+        if (names().size() >= Limits.CONTEXTS) {
+            throw CommandException.error("the limit of " + Limits.CONTEXTS
+                    + " contexts has been reached; remove some with stackctl context rm");
+        }
+    }
+
+    /** {@code certificate} is the PEM text of a client certificate and its key, for a host that needs one. */
+    public void create(NamedContext context, Optional<String> certificate) throws CommandException {
+        checkFree(context.name());
+        put(context, certificate);
+    }
+
+    /**
+     * Replaces the context of the same name. Without a new certificate, the existing one is kept if the host needs it.
+     */
+    public void replace(NamedContext context, Optional<String> certificate) throws CommandException {
+        find(context.name());
+        put(context, certificate);
+    }
+
+    private void put(NamedContext context, Optional<String> certificate) throws CommandException {
+        if (certificate.isPresent()) {
+            // Write the certificate first, so that the context never exists without it.
+            write(certificate(context.name()), certificate.get());
+        } else if (!(context.host() instanceof HostAddress.Tcp)) {
+            delete(certificate(context.name()));
+        }
+        // The new host may belong to a different cluster.
+        delete(managers(context.name()));
+        var properties = new Properties();
+        properties.setProperty("host", context.host().toString());
+        properties.setProperty("description", context.description());
+        var text = new StringWriter();
+        try {
+            properties.store(text, null);
+        } catch (IOException impossible) {
+            throw new IllegalStateException("writing to a StringWriter cannot fail", impossible);
+        }
+        write(file(context.name()), text.toString());
+    }
+
+    public void remove(String name) throws CommandException {
+        check(name);
+        if (!exists(name)) {
+            throw CommandException.error("context \"" + name + "\" does not exist");
+        }
+        delete(certificate(name));
+        delete(managers(name));
+        delete(file(name));
+    }
+
+    private static void delete(Path file) throws CommandException {
+        try {
+            Files.deleteIfExists(file);
+        } catch (IOException failure) {
+            throw CommandException.error("cannot remove " + file + ": " + FileErrors.reason(failure));
+        }
+    }
+
+    /** Returns the name selected with {@code context use}, even if that context no longer exists. */
+    public String current() throws CommandException {
+        var file = directory.resolve(CURRENT);
+        try {
+            var name = Optional.of(Files.readString(file).strip()).filter(text -> !text.isEmpty());
+            return name.orElse(DEFAULT);
+        } catch (NoSuchFileException none) {
+            return DEFAULT;
+        } catch (IOException failure) {
+            throw CommandException.error("cannot read " + file + ": " + FileErrors.reason(failure));
+        }
+    }
+
+    public void use(String name) throws CommandException {
+        find(name);
+        write(directory.resolve(CURRENT), name + "\n");
+    }
+
+    public static void check(String name) throws CommandException {
+        if (name.equals(DEFAULT)) {
+            throw CommandException.error("\"default\" is a reserved context name");
+        }
+        if (!name.matches(SHAPE)) {
+            throw CommandException.error(
+                    "context name \"" + name + "\" is invalid, names are validated against regexp \"^" + SHAPE + "$\"");
+        }
+    }
+
+    private Path file(String name) {
+        return directory.resolve("contexts").resolve(name + SUFFIX);
+    }
+
+    private Path certificate(String name) {
+        return directory.resolve("contexts").resolve(name + ".pem");
+    }
+
+    /** The file that caches the manager addresses last reported by the cluster. */
+    private Path managers(String name) {
+        return directory.resolve("contexts").resolve(name + ".managers");
+    }
+
+    /** Writes the file atomically, with owner-only permissions from the start. */
+    private static void write(Path file, String text) throws CommandException {
+        try {
+            Files.createDirectories(file.resolveSibling("."));
+            var fresh = file.resolveSibling(file.getFileName() + ".new");
+            Files.deleteIfExists(fresh);
+            Files.createFile(fresh, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+            Files.write(fresh, text.getBytes(StandardCharsets.UTF_8));
+            Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        } catch (IOException failure) {
+            throw CommandException.error("cannot write " + file + ": " + FileErrors.reason(failure));
+        }
+    }
+}

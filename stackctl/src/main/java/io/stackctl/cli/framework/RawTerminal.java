@@ -1,0 +1,103 @@
+package io.stackctl.cli.framework;
+
+import io.stackctl.cli.client.RemoteCommand.Size;
+import java.io.File;
+import java.io.IOException;
+import java.lang.reflect.Proxy;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Puts the user's terminal in raw mode for a remote process: every key, including Ctrl-C, is forwarded immediately, and
+ * local echo is off. The terminal is restored on close, or by a shutdown hook if the CLI is terminated.
+ */
+public final class RawTerminal implements AutoCloseable {
+    private final String before;
+    private final Thread atEnd = new Thread(this::restore, "terminal");
+
+    private RawTerminal(String before) {
+        this.before = before;
+    }
+
+    /** Returns empty if there is no terminal. */
+    public static Optional<RawTerminal> enter() {
+        var before = stty(Limits.TERMINAL_CHANGE, "-g");
+        if (before.isEmpty()) {
+            return Optional.empty();
+        }
+        var raw = new RawTerminal(before.get());
+        Runtime.getRuntime().addShutdownHook(raw.atEnd);
+        if (stty(Limits.TERMINAL_CHANGE, "raw", "-echo").isEmpty()) {
+            raw.close();
+            return Optional.empty();
+        }
+        return Optional.of(raw);
+    }
+
+    /** Returns the rows and columns, or empty if they are unknown. */
+    public static Optional<Size> size() {
+        return stty(Limits.STTY_TIMEOUT, "size")
+                .filter(size -> size.matches("[1-9]\\d{0,4} [1-9]\\d{0,4}"))
+                .map(size -> size.split(" ", -1))
+                .map(size -> new Size(Integer.parseInt(size[0]), Integer.parseInt(size[1])));
+    }
+
+    /** Runs the callback on a separate thread when the window is resized. */
+    public static void onResize(Runnable callback) {
+        try {
+            // Use reflection, because javac warns about every direct use of this class, although every JVM has it.
+            var signal = Class.forName("sun.misc.Signal");
+            var handler = Class.forName("sun.misc.SignalHandler");
+            var proxy =
+                    Proxy.newProxyInstance(RawTerminal.class.getClassLoader(), new Class<?>[] {handler}, (_, _, _) -> {
+                        callback.run();
+                        return null;
+                    });
+            signal.getMethod("handle", signal, handler)
+                    .invoke(null, signal.getConstructor(String.class).newInstance("WINCH"), proxy);
+        } catch (ReflectiveOperationException unknown) {
+            // Without SIGWINCH, the window keeps its initial size.
+        }
+    }
+
+    private void restore() {
+        var _ = stty(Limits.TERMINAL_CHANGE, before);
+    }
+
+    @Override
+    public void close() {
+        restore();
+        try {
+            Runtime.getRuntime().removeShutdownHook(atEnd);
+        } catch (IllegalStateException ending) {
+            // The JVM is already shutting down, so the hook runs anyway.
+        }
+    }
+
+    /** Returns the output of {@code stty}; empty if there is no terminal or no {@code stty}. */
+    private static Optional<String> stty(Duration limit, String... arguments) {
+        var command = new ArrayList<>(List.of("stty"));
+        command.addAll(List.of(arguments));
+        try {
+            var stty = new ProcessBuilder(command)
+                    .redirectInput(new File("/dev/tty"))
+                    .redirectError(ProcessBuilder.Redirect.DISCARD)
+                    .start();
+            if (!stty.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
+                stty.destroyForcibly();
+                return Optional.empty();
+            }
+            var text = new String(stty.getInputStream().readAllBytes(), StandardCharsets.US_ASCII).strip();
+            return stty.exitValue() == 0 ? Optional.of(text) : Optional.empty();
+        } catch (IOException none) {
+            return Optional.empty();
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,69 @@
+package io.stackctl.cli.framework;
+
+import io.stackctl.cli.client.ClusterClient;
+import io.stackctl.cli.client.Responses;
+import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.client.state.ServiceState;
+import io.stackctl.cli.listing.NodeConditions;
+import io.stackctl.cli.listing.OutOfSyncNodes;
+import io.stackctl.cli.listing.TaskRows;
+import io.stackctl.cli.output.Listing;
+import io.stackctl.cli.output.Output;
+import io.stackctl.cli.progress.HeldUpdates;
+import io.stackctl.cli.progress.NextRuns;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The filter and format options of task lists. */
+public final class TaskListOptions {
+    @Option(names = "--no-resolve", description = "Do not map IDs to Names")
+    private boolean noResolve;
+
+    @Option(names = "--no-trunc", description = "Do not truncate output, and show image digests")
+    private boolean noTruncation;
+
+    @Mixin
+    private final FormatOptions format = new FormatOptions();
+
+    @Mixin
+    private final QuietOption quiet = new QuietOption();
+
+    @Mixin
+    private final FilterOption filter = new FilterOption();
+
+    /** Formats the tasks in a response; returns an empty string if no task matches. */
+    public interface Printer {
+        String print(ClusterClient client, Responses.Tasks tasks) throws ClusterException, InterruptedException;
+    }
+
+    /** Validates the flags before any request is sent. */
+    public Printer printer(CommandContext context) throws CommandException {
+        var filters = TaskRows.filters(filter.flags);
+        Output output = format.output();
+        var listing = new Listing(TaskRows.LAYOUT, output, quiet.quiet);
+        var options = new TaskRows.Options(
+                context.terminal().outIsTerminal() && !noTruncation,
+                noTruncation,
+                !noResolve,
+                output instanceof Output.Table,
+                context.clock().instant());
+        return (client, tasks) -> {
+            var exact = filters.has("node", NodeNames.SELF)
+                    ? filters.with("node", NodeNames.SELF, client.nodes().self())
+                    : filters;
+            var rows = TaskRows.of(tasks, exact, options);
+            // With every output format: the listed states are not being acted on.
+            ServiceState.quarantines(tasks.services())
+                    .forEach(quarantine -> context.printNotice("WARNING: " + quarantine.explanation()));
+            if (output instanceof Output.Table(var template) && template.isEmpty() && !quiet.quiet) {
+                TaskRows.warnings(tasks, exact, options)
+                        .forEach(warning -> context.printNotice("WARNING: " + warning.names() + ": " + warning.text()));
+                OutOfSyncNodes.warnings(tasks.nodes()).forEach(context::printNotice);
+                NodeConditions.warnings(tasks.nodes(), tasks.services()).forEach(context::printNotice);
+                HeldUpdates.notes(tasks.services()).forEach(context::printNotice);
+                NextRuns.notes(tasks.services(), context.clock().instant()).forEach(context::printNotice);
+            }
+            return rows.isEmpty() ? "" : listing.print(rows);
+        };
+    }
+}

@@ -1,0 +1,50 @@
+package io.stackctl.cli.framework;
+
+import io.stackctl.cli.ci.WorkflowCommands;
+import io.stackctl.template.TerminalText;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/** The two cases in which a {@code --format} template relaxes the escaping of stdout. */
+public final class TemplateOutput {
+    private TemplateOutput() {}
+
+    /**
+     * A script that extracts a value with {@code inspect --format} needs its exact text, and a template that contains
+     * color sequences is meant to print them.
+     */
+    public static CommandContext adjust(CommandContext context, List<String> arguments) {
+        boolean inspect = arguments.contains("inspect");
+        var template = template(arguments, inspect);
+        boolean script = !context.terminal().outIsTerminal() && !WorkflowCommands.wanted(context.environment());
+        if (inspect && script && template.contains("{{")) {
+            return with(context, UnaryOperator.identity());
+        }
+        return template.indexOf(0x1b) >= 0 ? with(context, TerminalText::escapeKeepingColours) : context;
+    }
+
+    private static String template(List<String> arguments, boolean inspect) {
+        var template = "";
+        var previous = "";
+        for (var argument : arguments) {
+            if (isOption(previous, inspect) || isOption(argument.split("=", 2)[0], inspect)) {
+                template = argument;
+            }
+            previous = argument;
+        }
+        return template;
+    }
+
+    private static boolean isOption(String name, boolean inspect) {
+        return name.equals("--format") || (inspect && name.equals("-f"));
+    }
+
+    private static CommandContext with(CommandContext context, UnaryOperator<String> escape) {
+        return new CommandContext(
+                context.terminal().withOutEscape(escape),
+                context.environment(),
+                context.clock(),
+                context.connector(),
+                context.globals());
+    }
+}

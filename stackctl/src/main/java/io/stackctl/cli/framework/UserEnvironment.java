@@ -1,0 +1,29 @@
+package io.stackctl.cli.framework;
+
+import java.util.Collections;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Recovers the user's original environment. The launcher restores what its shell changed, but overrides LC_ALL so that
+ * the JVM decodes UTF-8, and passes the user's value in a separate variable.
+ */
+public final class UserEnvironment {
+    private static final String OWN_LOCALE = "LC_ALL";
+    private static final String USER_LOCALE = "STACKCTL_USER_LC_ALL";
+
+    private UserEnvironment() {}
+
+    public static SortedMap<String, String> variables(Map<String, String> process) {
+        var variables = new TreeMap<>(process);
+        String handed = variables.remove(USER_LOCALE);
+        if (handed != null) {
+            variables.remove(OWN_LOCALE);
+            if (handed.startsWith("=")) {
+                variables.put(OWN_LOCALE, handed.substring(1));
+            }
+        }
+        return Collections.unmodifiableSortedMap(variables);
+    }
+}

@@ -1,5 +1,0 @@
-/** Commands for networks. */
-@NullMarked
-package io.stackctl.cli.network;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Commands for services, their containers and their logs. */
-@NullMarked
-package io.stackctl.cli.service;
-
-import org.jspecify.annotations.NullMarked;

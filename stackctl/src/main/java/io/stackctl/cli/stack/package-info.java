@@ -1,5 +1,0 @@
-/** Stack commands: deploy, diff, rm, rollback, history, and the list commands. */
-@NullMarked
-package io.stackctl.cli.stack;
-
-import org.jspecify.annotations.NullMarked;

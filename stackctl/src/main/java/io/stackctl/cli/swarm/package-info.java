@@ -1,5 +1,0 @@
-/** Commands for the cluster itself: init, join, leave, locks, certificates, backup and recovery. */
-@NullMarked
-package io.stackctl.cli.swarm;
-
-import org.jspecify.annotations.NullMarked;

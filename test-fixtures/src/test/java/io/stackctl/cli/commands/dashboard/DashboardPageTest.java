@@ -1,0 +1,109 @@
+package io.stackctl.cli.commands.dashboard;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.cli.FakeVolumes;
+import io.stackctl.cluster.Grant;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the page in a browser. The script drives the page and prints a line when it needs the cluster to change. */
+@Tag("browser")
+class DashboardPageTest {
+    @TempDir
+    private Path directory = Path.of("");
+
+    @Test
+    void aRolloutThatFailsIsSeenAndTakenBack() throws Exception {
+        try (var dashboard = new Dashboard(directory)) {
+            dashboard.deploy("app:2", 2);
+            browse(dashboard, "service", request -> {
+                switch (request) {
+                    case "release what fails" ->
+                        dashboard.good("service", "update", "--detach", "--image", "missing:1", "demo_web");
+                    case "write a log" -> write(dashboard, "<img src=x onerror=alert(1)> is text", false);
+                    case "write an error" -> write(dashboard, "connection refused (retrying)", true);
+                    case "check the service" -> {
+                        var state = dashboard.cluster().state();
+                        assertThat(state.services().values())
+                                .singleElement()
+                                .satisfies(service -> assertThat(
+                                                state.spec(service).container().image())
+                                        .isEqualTo("app:2"));
+                    }
+                    case "remove the stack" -> dashboard.good("rm", "demo");
+                    case "stop the server" -> dashboard.stopServer();
+                    default -> throw new AssertionError(request);
+                }
+            });
+        }
+    }
+
+    @Test
+    void everyViewWorksThroughAFailedReleaseAndACanary() throws Exception {
+        try (var dashboard = new Dashboard(directory)) {
+            var volumes = new FakeVolumes(() -> directory);
+            volumes.create("shop_data", Map.of("com.docker.stack.namespace", "shop"));
+            dashboard.cluster().engine().useVolumes(volumes);
+            dashboard.cluster().restartAgent();
+            var shop = new ShopStack(dashboard);
+            dashboard.deploy("reports", """
+                    services:
+                      web: {image: "app:1"}
+                      render: {image: "app:1", deploy: {placement: {constraints: [node.labels.gpu == yes]}}}
+                      migrate: {image: "app:1", deploy: {mode: replicated-job}}
+                    """, "--detach", "--allow-pending");
+            dashboard.cluster().engine().exit(dashboard.runningTask("reports_migrate", "app:1"), 0);
+            shop.releaseCrashingVersion();
+            browse(dashboard, "stack", request -> {
+                switch (request) {
+                    case "become a viewer" -> dashboard.useRole(Grant.Role.VIEW);
+                    case "become a deployer" -> dashboard.useRole(Grant.Role.DEPLOY);
+                    case "release a canary" -> shop.releaseCanary();
+                    case "lose the node" -> {
+                        assertThat(dashboard.running("shop_api", "shop/api:2.2"))
+                                .hasSize(3);
+                        dashboard.cluster().loseNode();
+                    }
+                    default -> throw new AssertionError(request);
+                }
+            });
+        }
+    }
+
+    private interface Requests {
+        void handle(String request) throws IOException;
+    }
+
+    /** Runs a scenario of the script, which waits for a line on its input after each request. */
+    private static void browse(Dashboard dashboard, String scenario, Requests requests) throws Exception {
+        var script = new ProcessBuilder(
+                        "src/test/browser/run",
+                        "dashboard.mjs",
+                        dashboard.address().toString(),
+                        scenario)
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
+        try (var lines = script.inputReader();
+                var replies = script.outputWriter()) {
+            for (var line = lines.readLine(); line != null; line = lines.readLine()) {
+                requests.handle(line);
+                replies.write("done\n");
+                replies.flush();
+            }
+            assertThat(script.waitFor()).isZero();
+        } finally {
+            script.destroy();
+        }
+    }
+
+    private static void write(Dashboard dashboard, String line, boolean stderr) {
+        dashboard
+                .running("demo_web", "app:2")
+                .forEach(task -> dashboard.cluster().engine().write(task, line, stderr));
+    }
+}

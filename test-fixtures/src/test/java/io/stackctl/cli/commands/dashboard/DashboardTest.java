@@ -1,0 +1,142 @@
+package io.stackctl.cli.commands.dashboard;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class DashboardTest {
+    private static final int LIMIT = (int) Duration.ofMinutes(1).toMillis();
+
+    @TempDir
+    private Path directory = Path.of("");
+
+    private Dashboard dashboard;
+    private URI page;
+
+    @BeforeEach
+    void start() throws Exception {
+        dashboard = new Dashboard(directory);
+        page = dashboard.address();
+    }
+
+    @AfterEach
+    void stop() {
+        dashboard.close();
+    }
+
+    /** Writes the request manually, because the JDK's HTTP clients do not allow the headers of a cross-site request. */
+    private Socket send(String method, String path, String... headers) throws IOException {
+        var socket = new Socket(page.getHost(), page.getPort());
+        socket.setSoTimeout(LIMIT);
+        var lines = new StringBuilder(method + " " + path + " HTTP/1.1\r\n");
+        if (List.of(headers).stream().noneMatch(header -> header.startsWith("Host:"))) {
+            lines.append("Host: ").append(page.getAuthority()).append("\r\n");
+        }
+        List.of(headers).forEach(header -> lines.append(header).append("\r\n"));
+        lines.append("Content-Length: 0\r\nConnection: close\r\n\r\n");
+        socket.getOutputStream().write(lines.toString().getBytes(StandardCharsets.US_ASCII));
+        return socket;
+    }
+
+    private static BufferedReader reader(Socket socket) throws IOException {
+        return new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
+    }
+
+    private String query(String method, String path, String... headers) throws IOException {
+        try (var socket = send(method, path, headers)) {
+            return reader(socket).lines().collect(Collectors.joining("\n"));
+        }
+    }
+
+    private String own(String path) {
+        return page.getPath() + path;
+    }
+
+    private static void awaitEvent(BufferedReader events, Predicate<String> wanted) throws IOException {
+        for (var line = events.readLine(); line != null; line = events.readLine()) {
+            if (line.startsWith("data: ") && wanted.test(line)) {
+                return;
+            }
+        }
+        throw new AssertionError("the stream ended before the expected event");
+    }
+
+    @Test
+    void thePageIsServedToAnyClientWithItsAddress() throws Exception {
+        assertThat(query("GET", own("")))
+                .startsWith("HTTP/1.1 200")
+                .contains("<title>stackctl</title>")
+                .containsIgnoringCase("frame-ancestors 'none'");
+        assertThat(query("GET", own("page.js"))).contains("use strict");
+        assertThat(query("GET", "/")).startsWith("HTTP/1.1 404").doesNotContain("<title>");
+        assertThat(query("GET", "/" + "x".repeat(32) + "/")).startsWith("HTTP/1.1 404");
+    }
+
+    @Test
+    void anotherSiteLearnsAndChangesNothingEvenWithTheAddress() throws Exception {
+        var scale = own("do?what=scale&name=demo_web&number=5");
+        var marked = "X-Stackctl: page";
+        assertThat(query("POST", scale, marked, "Origin: https://example.com")).startsWith("HTTP/1.1 404");
+        assertThat(query("POST", scale, marked, "Sec-Fetch-Site: cross-site")).startsWith("HTTP/1.1 404");
+        assertThat(query("POST", scale, marked, "Host: example.com:" + page.getPort()))
+                .startsWith("HTTP/1.1 404");
+        assertThat(query("POST", scale)).startsWith("HTTP/1.1 400");
+        assertThat(query("GET", scale, marked)).startsWith("HTTP/1.1 400");
+        assertThat(query("GET", own("history?stack=demo"), "Host: example.com")).startsWith("HTTP/1.1 404");
+        assertThat(query("OPTIONS", scale, "Origin: https://example.com")).doesNotContainIgnoringCase("Access-Control");
+        assertThat(dashboard.cluster().state().tasks().values()).hasSize(2);
+    }
+
+    @Test
+    void changesComeAsTheyHappen() throws Exception {
+        try (var socket = send("GET", own("cluster"));
+                var events = reader(socket)) {
+            awaitEvent(events, data -> data.contains("\"replicas\":\"2/2\""));
+            assertThat(query("POST", own("do?what=scale&name=demo_web&number=3"), "X-Stackctl: page"))
+                    .contains("\"code\":0");
+            awaitEvent(events, data -> data.contains("\"replicas\":\"3/3\"") && data.contains("\"demo_web.3\""));
+        }
+    }
+
+    @Test
+    void whatACommandRefusesIsReportedWithItsMessage() throws Exception {
+        assertThat(query("POST", own("do?what=restart&name=none"), "X-Stackctl: page"))
+                .contains("\"code\":1")
+                .contains("no such service: none");
+        assertThat(query("POST", own("do?what=scale&name=--help&number=1"), "X-Stackctl: page"))
+                .startsWith("HTTP/1.1 400");
+    }
+
+    @Test
+    void theHistoryHasWhatEachRevisionChanged() throws Exception {
+        dashboard.deploy("app:2", 2);
+        assertThat(query("GET", own("history?stack=demo")))
+                .contains("~ service web")
+                .contains("app:1 -> app:2")
+                .contains("oldest retained revision");
+    }
+
+    @Test
+    void theLogOfATaskIsFollowed() throws Exception {
+        var task = dashboard.cluster().state().tasks().values().findFirst().orElseThrow();
+        dashboard.cluster().engine().write(task.id().value(), "<b>hello</b>", false);
+        try (var socket = send("GET", own("logs?of=" + task.id()));
+                var events = reader(socket)) {
+            awaitEvent(events, data -> data.contains("hello"));
+        }
+    }
+}
