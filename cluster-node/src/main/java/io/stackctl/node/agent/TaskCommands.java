@@ -17,7 +17,6 @@ import io.stackctl.wire.proto.ExecOutput;
 import io.stackctl.wire.proto.ExecRequest;
 import io.stackctl.wire.proto.ExecStart;
 import io.stackctl.wire.proto.TerminalSizeMessage;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -109,12 +108,17 @@ final class TaskCommands {
             case STAT_PATH ->
                 container
                         .fileKind(start.getStatPath())
-                        .map(kind -> new FixedResultCommand(0, kind.name().toLowerCase(Locale.ROOT)))
+                        .map(kind -> new FixedResultCommand(
+                                0,
+                                switch (kind) {
+                                    case FILE -> "file";
+                                    case DIRECTORY -> "folder"; // The released protocol
+                                }))
                         .orElseGet(() -> new FixedResultCommand(1, ""));
             case TAKE -> container.take(start.getTake());
             case PUT -> container.put(start.getPut());
             case USE_NOT_SET, WATCH -> container.exec(order(start));
-            case VOLUME -> throw new IllegalStateException("volume orders are dispatched to VolumeCommands");
+            case VOLUME -> throw new IllegalStateException("volume commands are dispatched to VolumeCommands");
         };
     }
 
