@@ -99,4 +99,10 @@ record ClusterRunner(LabCluster cluster, Path directory, ClientShell shell) impl
         cluster.members().forEach(Member::awaitDaemon);
         cluster.awaitWhole();
     }
+
+    @Override
+    public CliRun history(Path project) {
+        return CliRun.with(
+                shell.environment(), "ps", "--no-trunc", project.getFileName().toString());
+    }
 }

@@ -50,7 +50,11 @@ class ClusterUpgradeTest {
                 for (var number : order.split(" ", -1)) {
                     var member = cluster.member(Integer.parseInt(number));
                     assertThat(failed(load.counts(member)))
-                            .as("failures during upgrades of other nodes")
+                            .as(
+                                    "failures during upgrades of other nodes: %s",
+                                    load.counts(member).stream()
+                                            .map(Load.Counts::failures)
+                                            .toList())
                             .isZero();
                     load.pause(member);
                     member.upgrade();

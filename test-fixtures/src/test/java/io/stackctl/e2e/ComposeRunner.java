@@ -66,4 +66,9 @@ record ComposeRunner(Lab lab, Path directory, ClientShell shell) implements Proj
         lab.hosts().forEach(host -> host.engine().start());
         lab.hosts().forEach(host -> host.engine().awaitResponse());
     }
+
+    @Override
+    public CliRun history(Path project) {
+        return command(project, "ps --all");
+    }
 }

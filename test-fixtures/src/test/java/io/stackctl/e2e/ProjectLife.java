@@ -74,6 +74,9 @@ final class ProjectLife {
             act(step, facts);
             facts.putAll(observer.observe(step, lastStepEnded));
             runningBefore = observer.running();
+            if (step == LifeStep.REBOOT) {
+                logged(runner.history(project));
+            }
         } catch (RuntimeException | AssertionError failure) {
             facts.put("step", ProjectObserver.FAILED + ": " + failure);
         }

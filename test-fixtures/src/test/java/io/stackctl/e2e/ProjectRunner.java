@@ -35,6 +35,9 @@ interface ProjectRunner {
     /** Runs the tool in the project's directory, with arguments in shell syntax. */
     CliRun command(Path project, String arguments);
 
+    /** Lists the containers that have ended too, with their errors, for the log. */
+    CliRun history(Path project);
+
     /** Cuts the power of all hosts, and waits until they accept commands again. */
     void reboot();
 
