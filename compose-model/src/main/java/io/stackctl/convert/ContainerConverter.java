@@ -143,7 +143,7 @@ final class ContainerConverter {
                 security.readOnly(),
                 security.privileged(),
                 security.securityOptions().stream().distinct().toList(),
-                security.oomScoreAdjustment().map(Long::intValue),
+                Optional.empty(), // Set with the other options.
                 security.isolation());
     }
 

@@ -36,7 +36,6 @@ public final class RequestOmissions {
         var container = spec.container();
         var access = container.access();
         Map<String, Boolean> used = new TreeMap<>();
-
         for (var option : ContainerOption.all()) {
             used.put(
                     option.key(),
@@ -46,21 +45,17 @@ public final class RequestOmissions {
         used.put("device_cgroup_rules", !access.deviceRules().isEmpty());
         used.put("devices", !access.devices().isEmpty());
         used.put("domainname", container.naming().domain().isPresent());
-
         used.put(
                 "ipv4_address",
                 spec.networks().stream().anyMatch(network -> network.address().isPresent()));
-
         used.put("post_start", !container.command().hooks().postStart().isEmpty());
         used.put("pre_start", !container.command().hooks().preStart().isEmpty());
         used.put("pre_stop", !container.command().hooks().preStop().isEmpty());
         used.put("resources.reservations.devices", !access.deviceRequests().isEmpty());
         used.put("privileged", container.privileges().privileged());
         used.put("pull_policy", container.pull() != ContainerSpec.PullPolicy.MISSING);
-
         used.put("security_opt", !container.privileges().securityOptions().isEmpty());
         used.put("shm_size", access.sharedMemoryBytes() != 0);
-
         used.put("x-drain", !spec.pace().drain().equals(Defaults.DRAIN));
         used.put("x-lease", spec.pace().lease().isPresent());
         used.put("x-park", spec.ports().stream().anyMatch(port -> port.park().isPresent()));

@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A setting with one value that passes from a compose file to the engine unchanged. Plans, exports, the request to the
- * engine and Docker's JSON all iterate over {@link #all}, so they need no code for a new option.
+ * A setting with one value that passes from a compose file to the engine unchanged. Plans, exports and the request to
+ * the engine iterate over {@link #all}, so they need no code for a new option.
  */
 public sealed interface ContainerOption permits NumberOption, TextOption {
     /** The key in a compose file's service. */

@@ -49,7 +49,7 @@ public final class Leases {
         return new Leases(new KernelClock(), file);
     }
 
-    /** Sets the callback to run when contact with a leader resumes after a gap. */
+    /** Sets the callback to run when a task that waits for its lease may have become able to start. */
     public void onRevival(Runnable callback) {
         onRevival = callback;
     }
