@@ -38,6 +38,12 @@ public record Status(
     /** The start of {@link #error} while a task that fails its health check keeps running. */
     public static final String UNHEALTHY = "unhealthy";
 
+    /**
+     * The {@link #message} of a starting task whose container runs and whose {@code post_start} hooks have finished. Any other
+     * message names what the task still waits for. Earlier daemons report this text from the beginning of the phase.
+     */
+    public static final String PROCESS_STARTED = "starting";
+
     private static final int HOST_PORT_LENGTH = 10;
     private static final SortedMap<String, String> NO_VOLUMES = Immutable.emptyMap();
 

@@ -17,6 +17,7 @@ import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.project.Colocation;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -27,6 +28,9 @@ import java.util.function.Predicate;
  * task that fits nowhere else is kept.
  */
 final class Evacuator implements Stage {
+    /** A node is in sync again after two updates: the one that it was late with, and one in time. */
+    private static final Duration STRANDED_AFTER = Limits.ACKNOWLEDGE_WITHIN.multipliedBy(2);
+
     @Override
     public void run(Draft draft) {
         for (var service : draft.services()) {
@@ -161,6 +165,17 @@ final class Evacuator implements Stage {
                 && task.node().filter(draft::outOfSync).isPresent()
                 && AnonymousVolumes.mounts(draft.spec(task)).stream()
                         .allMatch(mount -> mount.readOnly() || mount instanceof MountSpec.Tmpfs)
-                && Retry.elsewhere(draft.spec(service).restart(), task);
+                && Retry.elsewhere(draft.spec(service).restart(), task)
+                && hasWaitedForNode(draft, service, task);
+    }
+
+    /** A node that is only busy catches up, and replacing its tasks at once would start them twice and add to the load. */
+    private static boolean hasWaitedForNode(Draft draft, Service service, Task task) {
+        var until = task.status().runningSince().orElse(task.createdAt()).plus(STRANDED_AFTER);
+        if (draft.now().isBefore(until)) {
+            draft.wakeAt(service, until);
+            return false;
+        }
+        return true;
     }
 }

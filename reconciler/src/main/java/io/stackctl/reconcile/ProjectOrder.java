@@ -161,7 +161,7 @@ final class ProjectOrder {
                 .anyMatch(task -> task.phase() == Phase.COMPLETE
                         || switch (condition) {
                             case STARTED ->
-                                StartOrder.ran(task) || task.phase() == Phase.FAILED || task.rests(draft.now());
+                                StartOrder.hasStarted(task) || task.phase() == Phase.FAILED || task.rests(draft.now());
                             case HEALTHY -> task.alive() && task.serving() instanceof Serving.In;
                             case COMPLETED -> false;
                         });

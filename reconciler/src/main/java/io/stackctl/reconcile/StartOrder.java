@@ -9,12 +9,14 @@ import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackId;
+import io.stackctl.cluster.Status;
 import io.stackctl.cluster.Task;
 import io.stackctl.plan.PreDeployDependencies;
 import io.stackctl.release.Release;
 import io.stackctl.schedule.Place;
 import io.stackctl.spec.ServiceSpec.Dependencies.Condition;
 import io.stackctl.spec.project.ProjectLifecycle;
+import io.stackctl.spec.project.SharedNamespaces;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -71,7 +73,17 @@ final class StartOrder {
     Optional<Unmet> holding(Service service, Place place, Task task) {
         return project(service).isEmpty() || ProjectRollout.awaitsStart(draft, service, place, task)
                 ? holding(service)
-                : Optional.empty();
+                : holding(service).filter(unmet -> isReplacedOnceOwnerIsUp(service, task, unmet));
+    }
+
+    /** A task that lost its namespaces to their owner's update must not return in the old version just before its own update. */
+    private boolean isReplacedOnceOwnerIsUp(Service service, Task task, Unmet unmet) {
+        return task.desired() == Desired.READY
+                && service.progress() instanceof Progress.Rolling
+                && unmet.service().progress() instanceof Progress.Rolling
+                && SharedNamespaces.owners(draft.spec(task))
+                        .contains(unmet.service().name())
+                && OutdatedTasks.is(draft, service, task);
     }
 
     /** The dependency that the service waits for, or empty if there is none. */
@@ -191,7 +203,7 @@ final class StartOrder {
         }
         return switch (condition) {
             case STARTED ->
-                places.stream().anyMatch(place -> place.tasks().stream().anyMatch(StartOrder::ran));
+                places.stream().anyMatch(place -> place.tasks().stream().anyMatch(StartOrder::hasStarted));
             case HEALTHY ->
                 places.stream().anyMatch(place -> place.tasks().stream().anyMatch(StartOrder::serves));
             case COMPLETED ->
@@ -214,7 +226,12 @@ final class StartOrder {
         return done.containsAll(slots) && slots.size() >= RolloutOutcome.expected(draft, service);
     }
 
-    /** Whether the task's process has started. A task with a health check does not have to be healthy. */
+    /** Whether the task's process is known to have started. A task with a health check does not have to be healthy. */
+    static boolean hasStarted(Task task) {
+        return task.phase() == Phase.STARTING ? task.status().message().equals(Status.PROCESS_STARTED) : ran(task);
+    }
+
+    /** Whether the task's process may have started. */
     static boolean ran(Task task) {
         return task.phase() == Phase.STARTING || task.status().runningSince().isPresent() || ended(task);
     }

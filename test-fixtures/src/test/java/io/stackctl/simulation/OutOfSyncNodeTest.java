@@ -61,6 +61,23 @@ class OutOfSyncNodeTest {
     }
 
     @Test
+    void aTaskThatHasOnlyJustStartedThereStaysIfTheNodeCatchesUp() {
+        agent(STALLED).stall();
+        cluster.requests().createNetwork("news", Optional.empty());
+        run(8);
+        cluster.requests().deploy(web().replicas(2).build());
+        cluster.requests().deployed();
+        run(10);
+        assertThat(lag(STALLED)).isEqualTo(Lag.BEHIND);
+
+        agent(STALLED).catchUp();
+        run(30);
+
+        assertThat(world.tasks()).hasSize(2);
+        assertThat(serving()).containsExactlyInAnyOrder(GOOD, STALLED);
+    }
+
+    @Test
     void itGetsItsTaskOfAGlobalServiceWhenItHasCaughtUp() {
         agent(STALLED).stall();
         cluster.requests().createNetwork("news", Optional.empty());

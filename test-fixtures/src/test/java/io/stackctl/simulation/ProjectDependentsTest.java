@@ -3,12 +3,14 @@ package io.stackctl.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cli.progress.Verdict;
+import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskId;
 import io.stackctl.plan.ServiceOperations.Operation;
 import io.stackctl.view.Pictures;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -82,6 +84,23 @@ class ProjectDependentsTest {
 
         up("db good:2 replicas=3", web, worker);
         assertThat(ids("web")).isEqualTo(webAfter);
+    }
+
+    @Test
+    void aServiceThatJoinsAnUpdatedOwnerStartsOnlyInItsNewVersion() {
+        var web = "web %s replicas=1 with=vpn joins=vpn depends_on=vpn condition=HEALTHY";
+        up("vpn good:1 replicas=1", web.formatted("good:1"));
+        var started = new HashSet<TaskId>();
+        world.invariants.add(new Invariant() {
+            @Override
+            public void afterCommit(World unused) {
+                live("web").filter(task -> task.desired() == Desired.RUNNING).forEach(task -> started.add(task.id()));
+            }
+        });
+
+        up("vpn good:2 replicas=1", web.formatted("good:2"));
+
+        assertThat(started).as("the old task and its replacement").hasSize(2);
     }
 
     @Test

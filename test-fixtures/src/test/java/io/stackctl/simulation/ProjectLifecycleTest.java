@@ -3,6 +3,7 @@ package io.stackctl.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cli.progress.Verdict;
+import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Serving;
@@ -76,6 +77,24 @@ class ProjectLifecycleTest {
         assertThat(tasks("migrate")).extracting(Task::phase).containsExactly(Phase.COMPLETE, Phase.COMPLETE);
         assertThat(live("web")).isEqualTo(old);
         assertThat(stack().revisions()).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {" lifecycle", ""})
+    void aDependencyHasNotStartedWhileItsContainerWaits(String mark) {
+        world.agents.values().forEach(agent -> agent.engine.pullsStallUntil = world.now.plusSeconds(10));
+        var file = ReleaseSteps.file(
+                "a", "db good:1 replicas=1" + mark, "web good:1 depends_on=db condition=STARTED" + mark);
+        steps.accepted(ReleaseSteps.deploy(file, 0));
+        steps.accepted(new OperatorCommand.Wait(2_000));
+        var db = tasks("db").getFirst();
+
+        world.leader.report(
+                db.node().orElseThrow(), db.key(), Phase.STARTING, "running pre_start hook 1", Optional.empty());
+        steps.accepted(new OperatorCommand.Wait(5_000));
+
+        assertThat(tasks("web")).extracting(Task::desired).containsOnly(Desired.READY);
+        assertThat(steps.outcome()).isInstanceOf(Verdict.Converged.class);
     }
 
     @Test

@@ -50,8 +50,8 @@ final class DesiredStateApplier implements AutoCloseable {
     private long keptAt;
     private boolean keepFailed;
 
-    /** A network may have been removed: its bridge, tunnel and rules must be set up again although the desired state is unchanged. */
-    private final AtomicBoolean networkLost = new AtomicBoolean();
+    /** A network was postponed or may have been removed: its bridge, tunnel and rules must be set up again although the desired state is unchanged. */
+    private final AtomicBoolean networkMissing = new AtomicBoolean();
 
     /** {@code kept} means that the state was read from disk and no manager has confirmed it yet. */
     private record PendingState(NodePicture nodeState, boolean kept) {}
@@ -68,11 +68,14 @@ final class DesiredStateApplier implements AutoCloseable {
     }
 
     void start() {
-        worker.onNetworkLoss(() -> {
-            networkLost.set(true);
-            wakeUp.raise();
-        });
+        worker.readiness().require();
+        worker.onNetworkLoss(this::setUpNetworksAgain);
         thread.start();
+    }
+
+    private void setUpNetworksAgain() {
+        networkMissing.set(true);
+        wakeUp.raise();
     }
 
     /** The time taken to apply each new desired node state. */
@@ -124,7 +127,7 @@ final class DesiredStateApplier implements AutoCloseable {
                 var nodeState = pending.get().nodeState();
                 // Saving and applying are independent. The revision is confirmed once both are done.
                 var keeping = CompletableFuture.supplyAsync(() -> keep(nodeState), Thread::startVirtualThread);
-                if (networkLost.getAndSet(false)) {
+                if (networkMissing.getAndSet(false)) {
                     applied = Optional.empty();
                 }
                 boolean served = pending.equals(applied);
@@ -187,19 +190,15 @@ final class DesiredStateApplier implements AutoCloseable {
     }
 
     /**
-     * Returns false if a retry is needed. Failing to create a bridge does not delay confirming the revision, because no
+     * Returns false if a retry is needed. A bridge that failed or was postponed does not delay confirming the revision, because no
      * container can be on that bridge yet. Its DNS server starts once the bridge exists.
      */
     private boolean serve(PendingState pending, Backoff pauses, CompletableFuture<Boolean> keeping)
             throws InterruptedException {
         var nodeState = pending.nodeState();
-        var problem = Optional.<String>empty();
-        try {
-            sync.begin(SyncStatus.Step.ENGINE);
-            worker.ensureNetworks();
-        } catch (RuntimeFailure failure) {
-            problem = Optional.of(failure.text());
-        }
+        sync.begin(SyncStatus.Step.ENGINE);
+        var networks = worker.ensureNetworks();
+        var problem = networks.failure().map(RuntimeFailure::text);
         try {
             sync.begin(SyncStatus.Step.KERNEL);
             long startedAt = System.nanoTime();
@@ -207,6 +206,7 @@ final class DesiredStateApplier implements AutoCloseable {
                 plane.resume(nodeState);
             } else {
                 plane.apply(nodeState);
+                worker.readiness().applied(nodeState, networks.existing());
             }
             worker.served(nodeState);
             applyTimes.since(startedAt);
@@ -215,6 +215,10 @@ final class DesiredStateApplier implements AutoCloseable {
             var _ = keeping.join();
             onApplied.accept(nodeState.revision());
         } catch (IOException failure) {
+            if (!pending.kept() && pauses.tries() > 0) {
+                // A retry has failed too. Everything else is applied, and the kernel may never accept the rest.
+                worker.readiness().applied(nodeState, networks.existing());
+            }
             problem = Optional.of(failure.toString());
             sync.failed(Objects.requireNonNullElse(failure.getMessage(), failure.toString()));
         }
@@ -223,6 +227,9 @@ final class DesiredStateApplier implements AutoCloseable {
                     "DNS and load balancer updates for revision {} are not applied yet: {}",
                     nodeState.revision(),
                     problem.get());
+        }
+        if (networks.postponed()) {
+            setUpNetworksAgain();
         }
         return problem.isEmpty();
     }

@@ -15,6 +15,7 @@ import io.stackctl.node.agent.task.Inbox.Instructions;
 import io.stackctl.node.agent.task.LocalRoutingTracker;
 import io.stackctl.node.agent.task.NamespaceOwners;
 import io.stackctl.node.agent.task.NetworkJoiner;
+import io.stackctl.node.agent.task.NetworkReadiness;
 import io.stackctl.node.agent.task.Networks;
 import io.stackctl.node.agent.task.NodePublishedPorts;
 import io.stackctl.node.agent.task.PortProbe;
@@ -111,6 +112,7 @@ public final class Worker implements AutoCloseable {
                 leases,
                 new StaleTaskBarrier(AgentLimits.STALE_TASK_TIMEOUT, () -> engineResponds(runtime)),
                 new LocalRoutingTracker(),
+                new NetworkReadiness(),
                 new KernelProcesses(),
                 clock,
                 TaskRunnerContext.Retry.USUAL,
@@ -290,9 +292,14 @@ public final class Worker implements AutoCloseable {
         return context.networks().all();
     }
 
-    /** Creates the missing networks of the latest desired state. */
-    public void ensureNetworks() throws RuntimeFailure {
-        context.networks().ensureAll();
+    /** Creates missing networks of the latest desired state, and leaves the rest for the next call if that is slow. */
+    Networks.Setup ensureNetworks() throws InterruptedException {
+        var end = leases().now().plus(AgentLimits.NETWORK_SETUP_ROUND);
+        return context.networks().ensureAll(() -> leases().now().compareTo(end) >= 0);
+    }
+
+    NetworkReadiness readiness() {
+        return context.readiness();
     }
 
     /** {@code fresh} means that tasks unknown to the worker have never run on this node. */

@@ -114,6 +114,15 @@ public final class AgentLimits {
     /** Maximum length of a reported sync error. */
     public static final int SYNC_ERROR_LENGTH = 500;
 
+    /** How long an update of DNS and load balancing waits for further networks while the engine is creating them. */
+    public static final Duration NETWORK_SETUP_ROUND = Duration.ofSeconds(1);
+
+    /** How long a task waits for its node's DNS and load balancing. It then starts anyway, because it may not need them. */
+    public static final Duration NETWORK_READY_TIMEOUT = Duration.ofSeconds(30);
+
+    /** How often a wait for networks checks whether it should end. */
+    public static final Duration NETWORK_POLL = Duration.ofMillis(500);
+
     /** How often a task checks again for a volume that has disappeared. */
     public static final Duration VOLUME_POLL = Duration.ofSeconds(1);
 

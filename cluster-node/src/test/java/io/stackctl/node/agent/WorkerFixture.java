@@ -18,6 +18,7 @@ import io.stackctl.node.agent.task.Contents;
 import io.stackctl.node.agent.task.LocalRoutingTracker;
 import io.stackctl.node.agent.task.NamespaceOwners;
 import io.stackctl.node.agent.task.NetworkJoiner;
+import io.stackctl.node.agent.task.NetworkReadiness;
 import io.stackctl.node.agent.task.Networks;
 import io.stackctl.node.agent.task.NodePublishedPorts;
 import io.stackctl.node.agent.task.RegistryCredentialCache;
@@ -131,6 +132,7 @@ public final class WorkerFixture implements AutoCloseable {
                 new Leases(clock, leaseFile),
                 new StaleTaskBarrier(timeout, this::engineResponds),
                 new LocalRoutingTracker(),
+                new NetworkReadiness(),
                 new FakeProcesses(engine, this::openPorts, hungUp),
                 () -> Instant.EPOCH,
                 new TaskRunnerContext.Retry(ENGINE_TRIES, Duration.ofMillis(1), Duration.ofMillis(5)),

@@ -3,6 +3,7 @@ package io.stackctl.node.agent.task;
 import io.stackctl.cluster.NetworkId;
 import io.stackctl.node.docker.ContainerRuntime;
 import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.node.limits.AgentLimits;
 import io.stackctl.spec.Immutable;
 import io.stackctl.view.NetworkAssignment;
 import java.io.IOException;
@@ -11,20 +12,36 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 
 /** Creates the engine networks for this node's tasks before their first container, and removes them after the last. */
 public final class Networks {
     private final ContainerRuntime runtime;
     private final NetworkJoiner joiner;
     private volatile SortedMap<NetworkId, NetworkAssignment> wanted = Immutable.emptyMap();
-    /** The networks known to exist. Guarded by {@code this}, so that creation and removal do not overlap. */
-    private final SortedMap<NetworkId, NetworkAssignment> created = new TreeMap<>();
+    /** Keeps creation and removal from overlapping. */
+    private final ReentrantLock engine = new ReentrantLock();
 
-    /** The engine reported the removal of a wanted network, so {@link #created} must be compared with its list. */
-    private final AtomicBoolean removalReported = new AtomicBoolean();
+    /** The networks known to exist. Changed only while {@link #engine} is held. */
+    private final SortedMap<NetworkId, NetworkAssignment> created = new ConcurrentSkipListMap<>();
+
+    /** Removals of wanted networks that the engine has reported since {@link #created} was compared with its list. */
+    private final AtomicInteger reportedRemovals = new AtomicInteger();
+
+    /** Counts creations and removals, to tell a busy engine from one that hangs. */
+    private final AtomicInteger completed = new AtomicInteger();
+
+    /**
+     * The result of {@link #ensureAll}.
+     *
+     * @param postponed whether networks were left for the next call
+     */
+    public record Setup(Set<NetworkId> existing, boolean postponed, Optional<RuntimeFailure> failure) {}
 
     public Networks(ContainerRuntime runtime, NetworkJoiner joiner) {
         this.runtime = runtime;
@@ -51,7 +68,30 @@ public final class Networks {
     }
 
     /** Creates a wanted network unless it is known to exist. */
-    synchronized void ensure(NetworkAssignment network) throws RuntimeFailure {
+    void ensure(NetworkAssignment network) throws RuntimeFailure, InterruptedException {
+        var _ = ensure(network, () -> false);
+    }
+
+    /** Returns false if the network does not exist and {@code postpone} held before it was this caller's turn. */
+    private boolean ensure(NetworkAssignment network, BooleanSupplier postpone)
+            throws RuntimeFailure, InterruptedException {
+        while (reportedRemovals.get() > 0 || !network.equals(created.get(network.id()))) {
+            if (postpone.getAsBoolean()) {
+                return false;
+            }
+            if (engine.tryLock(AgentLimits.NETWORK_POLL.toNanos(), TimeUnit.NANOSECONDS)) {
+                try {
+                    create(network);
+                    return true;
+                } finally {
+                    engine.unlock();
+                }
+            }
+        }
+        return true;
+    }
+
+    private void create(NetworkAssignment network) throws RuntimeFailure {
         forgetRemoved();
         if (!network.equals(created.get(network.id()))) {
             runtime.ensureNetwork(network);
@@ -63,6 +103,7 @@ public final class Networks {
                         "cannot connect network " + network.spec().name() + " to other nodes: " + failure.getMessage());
             }
             created.put(network.id(), network);
+            completed.incrementAndGet();
         }
     }
 
@@ -72,74 +113,95 @@ public final class Networks {
                 .anyMatch(network -> network.id().value().equals(name)
                         || network.spec().name().equals(name));
         if (needed) {
-            removalReported.set(true);
+            reportedRemovals.incrementAndGet();
         }
         return needed;
     }
 
     /** The event may stem from the agent's own recreation of a network; only the engine's list shows what is missing. */
     private void forgetRemoved() throws RuntimeFailure {
-        if (removalReported.getAndSet(false)) {
+        int reported = reportedRemovals.get();
+        if (reported > 0) {
             try {
                 var present = Set.copyOf(runtime.networks());
                 created.keySet().removeIf(id -> !present.contains(id.value()));
             } catch (RuntimeFailure failure) {
                 created.clear();
                 throw failure;
+            } finally {
+                reportedRemovals.addAndGet(-reported);
             }
         }
     }
 
-    /** Creates all wanted networks. A failure does not prevent creating the remaining networks. */
-    public void ensureAll() throws RuntimeFailure {
-        ensure(wanted.values());
+    /**
+     * Creates the wanted networks. Once {@code overdue} holds, it postpones the rest, but only if the engine has made
+     * progress: a node whose engine hangs must fall out of sync.
+     */
+    public Setup ensureAll(BooleanSupplier overdue) throws InterruptedException {
+        int before = completed.get();
+        return ensureEach(wanted.values(), () -> completed.get() != before && overdue.getAsBoolean());
     }
 
-    private void ensure(Collection<NetworkAssignment> networks) throws RuntimeFailure {
+    /** A failure does not prevent creating the remaining networks, unless the engine is unreachable. */
+    private Setup ensureEach(Collection<NetworkAssignment> networks, BooleanSupplier postpone)
+            throws InterruptedException {
+        var existing = new TreeSet<NetworkId>();
+        boolean postponed = false;
         var problem = Optional.<RuntimeFailure>empty();
         for (var network : networks) {
             try {
-                ensure(network);
+                if (ensure(network, postpone)) {
+                    existing.add(network.id());
+                } else {
+                    postponed = true;
+                }
             } catch (RuntimeFailure failure) {
                 if (failure.unreachable()) {
-                    throw failure;
+                    return new Setup(existing, false, Optional.of(failure));
                 }
                 problem = problem.or(() -> Optional.of(failure));
             }
         }
-        if (problem.isPresent()) {
-            throw problem.get();
-        }
+        return new Setup(existing, postponed, problem);
     }
 
     /**
      * Forgets which networks exist, because they may have been removed, for example while the engine was unreachable.
      */
-    synchronized void invalidate() {
-        created.clear();
+    void invalidate() {
+        engine.lock();
+        try {
+            created.clear();
+        } finally {
+            engine.unlock();
+        }
     }
 
     /**
      * Removes this node's networks that no task needs. A network still in use stays until the next call. A network that
      * became attachable is recreated with the required settings once its last old container is gone.
      */
-    void sweep() throws RuntimeFailure {
+    void sweep() throws RuntimeFailure, InterruptedException {
         // List outside the lock: a busy engine is slow, and must not delay tasks or DNS and load balancer updates.
-        sweep(runtime.networks());
+        var listed = runtime.networks();
+        engine.lockInterruptibly();
+        try {
+            sweep(listed);
+        } finally {
+            engine.unlock();
+        }
     }
 
-    private synchronized void sweep(List<String> listed) throws RuntimeFailure {
+    private void sweep(List<String> listed) throws RuntimeFailure, InterruptedException {
         var joinable = wanted.values().stream()
                 .filter(network -> network.range().isPresent())
                 .toList();
         joinable.forEach(network -> created.remove(network.id()));
-        try {
-            ensure(joinable);
-        } catch (RuntimeFailure failure) {
-            if (failure.unreachable()) {
-                throw failure;
-            }
-            // The follower reports this failure. Unused networks are still removed.
+        // The applier reports other failures. Unused networks are still removed.
+        var outage = ensureEach(joinable, () -> false).failure().filter(RuntimeFailure::unreachable);
+        if (outage.isPresent()) {
+            throw outage.get();
         }
         var there = new TreeSet<>(listed);
         // Include networks created since the list was read.
@@ -151,7 +213,11 @@ public final class Networks {
             }
             try {
                 created.remove(id);
-                runtime.removeNetwork(name);
+                // Check again: a thread that has just come to want the network may have seen it as created.
+                if (!wanted.containsKey(id)) {
+                    runtime.removeNetwork(name);
+                    completed.incrementAndGet();
+                }
             } catch (RuntimeFailure failure) {
                 if (failure.kind() != RuntimeFailure.Kind.CONFLICT && failure.kind() != RuntimeFailure.Kind.REFUSED) {
                     throw failure;

@@ -1,5 +1,6 @@
 package io.stackctl.node.agent.task;
 
+import io.stackctl.cluster.Phase;
 import io.stackctl.node.limits.AgentLimits;
 import io.stackctl.node.limits.FairLimit;
 import io.stackctl.view.TaskAssignment;
@@ -9,20 +10,36 @@ import java.util.Optional;
 /** Waits for a task's turn to have its container created or started. Used by one runner thread. */
 final class StartQueue {
     static final String WAITING = "waiting for other containers on this node to start";
+    static final String ENGINE_STARTS = "waiting for the engine to start its container";
 
-    private final FairLimit starts;
+    private final TaskRunnerContext context;
     private final Inbox inbox;
     private final TaskStatusTracker tracker;
 
-    StartQueue(FairLimit starts, Inbox inbox, TaskStatusTracker tracker) {
-        this.starts = starts;
+    private boolean networkAwaited;
+
+    StartQueue(TaskRunnerContext context, Inbox inbox, TaskStatusTracker tracker) {
+        this.context = context;
         this.inbox = inbox;
         this.tracker = tracker;
     }
 
+    /** Waits, once and for a limited time, for {@link NetworkReadiness}. Returns false if the task is told to stop meanwhile. */
+    boolean awaitNetwork(TaskAssignment task) throws InterruptedException {
+        var end = context.leases().now().plus(AgentLimits.NETWORK_READY_TIMEOUT);
+        while (!networkAwaited && !inbox.instructions().ends()) {
+            networkAwaited = context.readiness().await(task, AgentLimits.NETWORK_POLL)
+                    || context.leases().now().compareTo(end) >= 0;
+            if (!networkAwaited) {
+                tracker.setMessage("waiting for this node to apply DNS and load balancer updates");
+            }
+        }
+        return !inbox.instructions().ends();
+    }
+
     /** Reports a long wait, and clears the reason of any wait once it is the task's turn. Returns empty if the task is told to stop meanwhile. */
     Optional<FairLimit.Permit> await(TaskAssignment task) throws InterruptedException {
-        var permit = starts.acquire(FairLimit.stackOf(task.spec()), AgentLimits.START_WAIT_REPORT, () -> {
+        var permit = context.starts().acquire(FairLimit.stackOf(task.spec()), AgentLimits.START_WAIT_REPORT, () -> {
             tracker.setMessage(WAITING);
             return !inbox.instructions().ends();
         });
@@ -30,7 +47,10 @@ final class StartQueue {
             permit.get().close();
             return Optional.empty();
         }
-        permit.ifPresent(_ -> tracker.setMessage(tracker.phase().name().toLowerCase(Locale.ROOT)));
+        permit.ifPresent(_ -> tracker.setMessage(
+                tracker.phase() == Phase.STARTING
+                        ? ENGINE_STARTS
+                        : tracker.phase().name().toLowerCase(Locale.ROOT)));
         return permit;
     }
 }

@@ -83,7 +83,7 @@ public final class TaskRunner implements Runnable {
         this.start = new ContainerStart(context, outage);
         this.hooks = new TaskHooks(context, inbox::signal);
         this.tracker = new TaskStatusTracker(context.clock(), this::report, recorded);
-        this.queue = new StartQueue(context.starts(), inbox, tracker);
+        this.queue = new StartQueue(context, inbox, tracker);
         this.volumes = new TaskVolumes(context, tracker);
     }
 
@@ -258,7 +258,7 @@ public final class TaskRunner implements Runnable {
         if (instructions.assignment().desired() == Desired.READY) {
             return Next.SIGNAL;
         }
-        return found.isEmpty() ? prepare(instructions) : move(Phase.STARTING, "starting");
+        return found.isEmpty() ? prepare(instructions) : move(Phase.STARTING, StartQueue.ENGINE_STARTS);
     }
 
     private Next watch(Instructions instructions) throws RuntimeFailure, InterruptedException {
@@ -288,6 +288,9 @@ public final class TaskRunner implements Runnable {
     }
 
     private Next start(TaskAssignment task, ContainerState container) throws RuntimeFailure, InterruptedException {
+        if (!queue.awaitNetwork(task)) {
+            return Next.SIGNAL;
+        }
         // Creating the container has recreated a volume that disappeared after the first check.
         if (waitsForVolume(task)) {
             return Next.SIGNAL;
@@ -342,6 +345,14 @@ public final class TaskRunner implements Runnable {
                 }
             }
         }
+        var next = watchHealth(task, container);
+        if (tracker.phase() == Phase.STARTING) {
+            tracker.setMessage(Status.PROCESS_STARTED);
+        }
+        return next;
+    }
+
+    private Next watchHealth(TaskAssignment task, ContainerState container) throws RuntimeFailure {
         return switch (container.paused() ? ContainerState.Health.SUSPENDED : container.health()) {
             case NONE -> listen(task, container);
             case HEALTHY -> {

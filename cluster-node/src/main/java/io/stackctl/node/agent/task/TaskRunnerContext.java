@@ -35,6 +35,7 @@ public record TaskRunnerContext(
         Leases leases,
         StaleTaskBarrier staleTasks,
         LocalRoutingTracker traffic,
+        NetworkReadiness readiness,
         Processes processes,
         InstantSource clock,
         Retry retry,

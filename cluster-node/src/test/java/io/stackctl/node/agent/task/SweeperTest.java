@@ -73,7 +73,7 @@ class SweeperTest {
                 return true;
             });
             var making = new FutureTask<>(() -> {
-                networks.ensureAll();
+                assertThat(networks.ensureAll(() -> false).failure()).isEmpty();
                 return true;
             });
             try {

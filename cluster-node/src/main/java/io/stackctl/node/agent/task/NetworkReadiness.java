@@ -1,0 +1,57 @@
+package io.stackctl.node.agent.task;
+
+import io.stackctl.cluster.Desired;
+import io.stackctl.cluster.NetworkId;
+import io.stackctl.cluster.TaskKey;
+import io.stackctl.spec.project.SharedNamespaces;
+import io.stackctl.view.NodePicture;
+import io.stackctl.view.TaskAssignment;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/*
+ * Runners and the data plane receive a desired state at the same time, and either may be faster. The state that lets a
+ * task run is the first that is sure to route to its dependencies. Only the node can keep this order: the managers do
+ * not wait for a node that is out of sync, and release some tasks before they schedule them.
+ */
+/** Tracks the tasks whose first DNS query and first connection this node can serve. Thread-safe. */
+public final class NetworkReadiness {
+    private boolean required;
+    private Map<TaskKey, TaskAssignment> tasks = Map.of();
+    private Set<NetworkId> networks = Set.of();
+
+    /** Makes tasks wait for {@link #applied}. A worker without a data plane has nothing to wait for. */
+    public synchronized void require() {
+        required = true;
+    }
+
+    /** {@code existing} are the networks whose bridges existed before the state was applied. */
+    public synchronized void applied(NodePicture nodeState, Set<NetworkId> existing) {
+        tasks = nodeState.tasks();
+        networks = existing;
+        notifyAll();
+    }
+
+    /** Returns whether the task may start, after waiting at most {@code timeout} for that. */
+    synchronized boolean await(TaskAssignment task, Duration timeout) throws InterruptedException {
+        long end = System.nanoTime() + timeout.toNanos();
+        for (long left = timeout.toNanos(); left > 0 && !isReady(task); left = end - System.nanoTime()) {
+            TimeUnit.NANOSECONDS.timedWait(this, left);
+        }
+        return isReady(task);
+    }
+
+    private boolean isReady(TaskAssignment task) {
+        if (!required
+                || (task.addresses().isEmpty()
+                        && SharedNamespaces.of(task.spec()).isEmpty())) {
+            return true;
+        }
+        var applied = tasks.get(task.key());
+        return applied != null
+                && applied.desired() != Desired.READY
+                && task.addresses().stream().allMatch(address -> networks.contains(address.network()));
+    }
+}
