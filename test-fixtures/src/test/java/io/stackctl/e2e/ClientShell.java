@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 
 /** A user's shell, with the pinned Docker CLI, Compose and buildx, connected to the engine of a lab host. */
 record ClientShell(Path home, Map<String, String> environment) {
-    private static final int LIMIT_SECONDS = 180;
+    private static final int LIMIT_SECONDS = ProjectRunner.UP_TIMEOUT_SECONDS + 60;
 
     static ClientShell of(Host host, Map<String, String> moreVariables) throws IOException {
         var home = host.directory().resolve("home");

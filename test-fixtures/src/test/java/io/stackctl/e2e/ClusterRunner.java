@@ -80,7 +80,8 @@ record ClusterRunner(LabCluster cluster, Path directory, ClientShell shell) impl
     /** Saves the start of a JVM for each of some two hundred commands. */
     private CliRun inProcess(Path project, List<String> arguments) {
         var all = new ArrayList<>(arguments);
-        all.addAll(List.of("--timeout", "2m", project.getFileName().toString()));
+        all.addAll(List.of(
+                "--timeout", UP_TIMEOUT_SECONDS + "s", project.getFileName().toString()));
         return CliRun.with(shell.environment(), all.toArray(String[]::new));
     }
 
@@ -98,6 +99,22 @@ record ClusterRunner(LabCluster cluster, Path directory, ClientShell shell) impl
         lab().hosts().forEach(host -> host.engine().awaitResponse());
         cluster.members().forEach(Member::awaitDaemon);
         cluster.awaitWhole();
+    }
+
+    @Override
+    public boolean hasNoticedExits(Path project, int running) {
+        var tasks = CliRun.with(
+                shell.environment(),
+                "ps",
+                "--format",
+                "{{.CurrentState}}",
+                project.getFileName().toString());
+        return tasks.code() == 0
+                && tasks.out()
+                                .lines()
+                                .filter(state -> state.startsWith("Running"))
+                                .count()
+                        <= running;
     }
 
     @Override

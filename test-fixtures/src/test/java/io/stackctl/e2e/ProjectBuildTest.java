@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Projects with builds and hooks, on a real engine and with the host's Docker CLI. */
+/** Projects with builds and hooks, on a real engine and with the host's Docker CLI and the pinned buildx. */
 @Tag("clients")
 class ProjectBuildTest {
     private static final String QUICK = "stop_grace_period: 2s, deploy: {update_config: {monitor: 1s}}";
@@ -37,13 +37,9 @@ class ProjectBuildTest {
         engine = TestEngine.start(EngineOptions.withLiveRestore());
         node = Installation.founded(root, engine.host());
         dockerConfig = Files.createDirectories(root.resolve("docker"));
-        // -Dbuildx=PATH runs the builds with that plugin, where the host's CLI lacks it.
-        var buildx = System.getProperty("buildx", "");
-        if (!buildx.isEmpty()) {
-            Files.createSymbolicLink(
-                    Files.createDirectories(dockerConfig.resolve("cli-plugins")).resolve("docker-buildx"),
-                    Path.of(buildx));
-        }
+        Files.createSymbolicLink(
+                Files.createDirectories(dockerConfig.resolve("cli-plugins")).resolve("docker-buildx"),
+                ClientPrograms.buildx());
     }
 
     @AfterAll
@@ -113,7 +109,7 @@ class ProjectBuildTest {
 
     @Test
     void anImageIsBasedOnThatOfAnotherServiceEvenWithPull() throws IOException {
-        assumeFalse(System.getProperty("buildx", "").isEmpty(), "requires -Dbuildx");
+
         var version = engine.client().versionCmd().exec().getVersion();
         assumeFalse(version.startsWith("20."), "named build contexts require Docker Engine 23 or later");
         var file = project("based", """

@@ -18,7 +18,8 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Takes one project through its steps on one side, and writes the observations and the commands' output to files. */
 final class ProjectLife {
-    private static final Duration RECOVERY = Duration.ofSeconds(60);
+    /** A replacement may land on a node that must load its image first, as in a deploy. */
+    private static final Duration RECOVERY = Duration.ofSeconds(ProjectRunner.UP_TIMEOUT_SECONDS);
 
     /** Many projects poll at once, and each poll inspects all of a project's containers. */
     private static final Duration POLL = Duration.ofMillis(500);
@@ -149,7 +150,8 @@ final class ProjectLife {
                         .filter(service -> observer.services().path(service).has("restart"))
                         .allMatch(service -> ProjectObserver.of(service, running)
                                         .size()
-                                >= ProjectObserver.of(service, runningBefore).size());
+                                >= ProjectObserver.of(service, runningBefore).size())
+                && runner.hasNoticedExits(project, running.size());
     }
 
     private void append(String extension, String text) {

@@ -8,6 +8,9 @@ import java.util.List;
 
 /** One side of the comparison: a tool that runs projects on the hosts of a lab. A project is named after its directory. */
 interface ProjectRunner {
+    /** Speed is not compared, and all projects share the CPUs, so this only ends a hang. */
+    int UP_TIMEOUT_SECONDS = 240;
+
     String name();
 
     /** The hosts that run containers. */
@@ -34,6 +37,11 @@ interface ProjectRunner {
 
     /** Runs the tool in the project's directory, with arguments in shell syntax. */
     CliRun command(Path project, String arguments);
+
+    /** Whether the tool has noticed that at most this many of the project's containers run. Compose asks the engine itself. */
+    default boolean hasNoticedExits(Path project, int running) {
+        return true;
+    }
 
     /** Lists the containers that have ended too, with their errors, for the log. */
     CliRun history(Path project);
