@@ -51,12 +51,13 @@ record ComposeRunner(Lab lab, Path directory, ClientShell shell) implements Proj
     @Override
     public CliRun remove(Path project, boolean volumes) {
         var down = command(project, volumes ? "down --volumes" : "down");
-// Engine 20.10 sometimes refuses for good to remove a network that no container uses. No application can observe that.
-if (down.code() != 0 && down.all().contains("has active endpoints")) {
-var left = command(project, "ps --all --quiet");
-return left.out().isBlank() ? new CliRun(left.code(), down.all(), left.all()) : down;
-}
-return down;
+        // Engine 20.10 sometimes refuses for good to remove a network that no container uses. No application can
+        // observe that.
+        if (down.code() != 0 && down.all().contains("has active endpoints")) {
+            var left = command(project, "ps --all --quiet");
+            return left.out().isBlank() ? new CliRun(left.code(), down.all(), left.all()) : down;
+        }
+        return down;
     }
 
     @Override
