@@ -136,6 +136,7 @@ public record Node(
      * @param serviceAddresses whether its containers can reach services by virtual IP
      * @param networks the host's addresses and routes; empty from older daemons
      * @param syncError why it does not apply DNS and load balancer updates; empty while it does, and from older daemons
+     * @param version the daemon's version; empty while it or any manager is older than 1.0.0
      */
     public record Description(
             String hostname,
@@ -150,10 +151,42 @@ public record Node(
             boolean serviceAddresses,
             HostNetworks networks,
             List<AttachedContainer> attached,
-            String syncError) {
+            String syncError,
+            String version) {
         public Description {
             generic = Immutable.sorted((Map<String, Long>) generic);
             attached = List.copyOf(attached);
+        }
+
+        public Description(
+                String hostname,
+                Platform platform,
+                long nanoCpus,
+                long memoryBytes,
+                SortedMap<String, Long> generic,
+                int formats,
+                Optional<Engine> engine,
+                long heapBytes,
+                Optional<DataPath> dataPath,
+                boolean serviceAddresses,
+                HostNetworks networks,
+                List<AttachedContainer> attached,
+                String syncError) {
+            this(
+                    hostname,
+                    platform,
+                    nanoCpus,
+                    memoryBytes,
+                    generic,
+                    formats,
+                    engine,
+                    heapBytes,
+                    dataPath,
+                    serviceAddresses,
+                    networks,
+                    attached,
+                    syncError,
+                    "");
         }
 
         public Description(
@@ -284,6 +317,24 @@ public record Node(
             return copy(heapBytes, dataPath, serviceAddresses, networks, attached, cause);
         }
 
+        public Description withVersion(String running) {
+            return new Description(
+                    hostname,
+                    platform,
+                    nanoCpus,
+                    memoryBytes,
+                    generic,
+                    formats,
+                    engine,
+                    heapBytes,
+                    dataPath,
+                    serviceAddresses,
+                    networks,
+                    attached,
+                    syncError,
+                    running);
+        }
+
         private Description copy(
                 long heap,
                 Optional<DataPath> path,
@@ -304,7 +355,8 @@ public record Node(
                     served,
                     found,
                     joined,
-                    error);
+                    error,
+                    version);
         }
     }
 

@@ -16,6 +16,7 @@ import io.stackctl.cli.commands.notify.NotifyCommands;
 import io.stackctl.cli.commands.service.AttachCommand;
 import io.stackctl.cli.commands.service.ExecCommand;
 import io.stackctl.cli.commands.service.LogsCommand;
+import io.stackctl.cli.commands.service.PortForwardCommand;
 import io.stackctl.cli.commands.service.RunCommand;
 import io.stackctl.cli.commands.service.ServiceCommands;
 import io.stackctl.cli.commands.stack.AbortCommand;
@@ -75,6 +76,7 @@ public final class Commands {
             leaf(ExecCommand::new, "exec"),
             leaf(AttachCommand::new, "attach"),
             leaf(CopyCommand::new, "cp"),
+            leaf(PortForwardCommand::new, "port-forward"),
             leaf(TopCommand::new, "top"),
             leaf(RunCommand::new, "run"),
             leaf(EventsCommand::new, "events"),

@@ -1,16 +1,21 @@
 package io.stackctl.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.engine.EngineOptions;
 import io.stackctl.fixtures.engine.TestEngine;
 import io.stackctl.fixtures.engine.TestImages;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -138,6 +143,93 @@ class ExecTest {
 
         var piped = host.query("exec", "-it", "demo_web", "sh");
         assertThat(piped.errors()).contains("the input device is not a TTY");
+    }
+
+    @Test
+    void aForwardedPortReachesAServerOnTheContainersLoopbackAndFollowsItsReplacement() throws Exception {
+        var file = host.write("private.yml", """
+                services:
+                  db:
+                    image: %s
+                    command: ["sh", "-c", "hostname > /tmp/name; seq 300000 > /tmp/large; exec httpd -f -p 127.0.0.1:81 -h /tmp"]
+                    stop_grace_period: 1s
+                    deploy: {update_config: {monitor: 1s}}
+                """.formatted(TestImages.BOX));
+        good("deploy", "-c", file.toString(), "private");
+        var forwarding = host.start("port-forward", "private_db", "0:81");
+        try {
+            int port = localPort(forwarding);
+            var first = good("exec", "private_db", "hostname");
+            assertThat(exchange(port, "GET /name HTTP/1.0\r\n\r\n")).endsWith(first);
+            assertThat(exchange(port, "GET /large HTTP/1.0\r\n\r\n")
+                            .endsWith(good("exec", "private_db", "cat", "/tmp/large")))
+                    .as("2 MB arrive unchanged")
+                    .isTrue();
+            assertThat(host.query("port-forward", "private_db", port + ":81").errors())
+                    .contains("cannot listen on 127.0.0.1:" + port);
+
+            good("service", "update", "--force", "private_db");
+            assertThat(exchange(port, "GET /name HTTP/1.0\r\n\r\n"))
+                    .endsWith(good("exec", "private_db", "hostname"))
+                    .doesNotEndWith(first);
+            assertThat(forwarding.errorsSoFar()).isEmpty();
+        } finally {
+            forwarding.process().destroy();
+            good("rm", "private");
+        }
+    }
+
+    @Test
+    void aForwardedPortReportsARefusalAndThenCarriesAnUploadToItsEnd() throws Exception {
+        var forwarding = host.start("port-forward", "demo_web.2", "0:82");
+        try {
+            int port = localPort(forwarding);
+            assertThatThrownBy(() -> exchange(port, "")).isInstanceOf(SocketException.class);
+            Await.until(
+                    "the cause is printed",
+                    LIMIT,
+                    () -> forwarding.errorsSoFar().matches("cannot connect to port 82 of .*: Connection refused\n"));
+
+            var _ = host.start("exec", "demo_web.2", "busybox", "nc", "-l", "-p", "82", "-e", "busybox", "wc", "-c");
+            Await.until(
+                    "the server listens",
+                    LIMIT,
+                    () -> good("exec", "demo_web.2", "busybox", "netstat", "-ltn")
+                            .contains(":82 "));
+            assertThat(exchange(port, "x".repeat(3_000_000))).isEqualTo("3000000\n");
+        } finally {
+            forwarding.process().destroy();
+        }
+    }
+
+    @Test
+    void aPortForwardWithBadArgumentsEndsAtOnce() {
+        for (var ports : List.of("0", "65536", "db", "1:2:3", "53/udp", "80:")) {
+            assertThat(host.query("port-forward", "demo_web", ports).errors()).contains("invalid port " + ports);
+        }
+        assertThat(host.query("port-forward", "demo_wep", "0:80").errors()).contains("did you mean demo_web?");
+    }
+
+    private static int localPort(Installation.Running forwarding) throws IOException {
+        Await.until(
+                "the port is open", LIMIT, () -> forwarding.output().toFile().length() > 0);
+        return Integer.parseInt(Files.readString(forwarding.output()).split("[: ]", -1)[2]);
+    }
+
+    private static String exchange(int port, String request) throws IOException {
+        try (var socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            socket.setSoTimeout((int) LIMIT.toMillis());
+            socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
+            socket.shutdownOutput();
+            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
+        }
+    }
+
+    @Test
+    void theNodeReportsTheVersionOfItsDaemon() {
+        assertThat(good("node", "ls", "--format", "{{.Version}}"))
+                .isNotBlank()
+                .isEqualTo(good("version", "--format", "{{.Daemon.Version}}"));
     }
 
     @Test

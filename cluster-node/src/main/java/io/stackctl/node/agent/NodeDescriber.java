@@ -12,6 +12,7 @@ import io.stackctl.node.docker.StandaloneAttachment;
 import io.stackctl.node.docker.network.HostNetworkScanner;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Platform;
+import io.stackctl.wire.Build;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,6 +49,7 @@ final class NodeDescriber {
     Node.Description describe() {
         var dataPath = path.get().map(found -> found.withIpv6(runtime.ipv6Obstacle()));
         return describeHost()
+                .withVersion(Build.THIS.version())
                 .withHeap(Runtime.getRuntime().maxMemory())
                 .with(dataPath)
                 // The firewall that protects the overlay data path also routes virtual IPs.

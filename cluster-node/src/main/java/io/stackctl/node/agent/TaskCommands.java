@@ -117,9 +117,17 @@ final class TaskCommands {
                         .orElseGet(() -> new FixedResultCommand(1, ""));
             case TAKE -> container.take(start.getTake());
             case PUT -> container.put(start.getPut());
+            case PORT -> connect(start);
             case USE_NOT_SET, WATCH -> container.exec(order(start));
             case VOLUME -> throw new IllegalStateException("volume commands are dispatched to VolumeCommands");
         };
+    }
+
+    private ContainerCommand connect(ExecStart start) throws RuntimeFailure {
+        var container = runtime.inspect(container(start))
+                .filter(found -> found.pid() > 0)
+                .orElseThrow(() -> new RuntimeFailure(Kind.NOT_FOUND, "task " + start.getTaskId() + " is not running"));
+        return ForwardedConnection.open(processes, container, start.getPort());
     }
 
     private static ContainerCommand attach(ContainerOperations container, ExecStart start) throws RuntimeFailure {

@@ -121,7 +121,8 @@ public final class NodeCodec {
                 .setFormats(description.formats())
                 .setHeapBytes(description.heapBytes())
                 .setServiceAddresses(description.serviceAddresses())
-                .setSyncError(description.syncError());
+                .setSyncError(description.syncError())
+                .setVersion(description.version());
         description
                 .engine()
                 .ifPresent(engine -> message.setEngine(EngineMessage.newBuilder()
@@ -185,7 +186,8 @@ public final class NodeCodec {
                                 new NetworkId(container.getNetwork()),
                                 new Ipv4Address(container.getAddress()),
                                 container.getNamesList())),
-                message.getSyncError());
+                message.getSyncError(),
+                message.getVersion());
     }
 
     private static HostNetworksMessage.Builder networks(HostNetworks networks) {

@@ -42,6 +42,11 @@ public final class ContainerClient {
         return begin(start);
     }
 
+    /** Opens a TCP connection to a port of the container. */
+    public RemoteCommand connect(String task, int port) throws ClusterException, InterruptedException {
+        return begin(ExecStart.newBuilder().setTaskId(task).setPort(port));
+    }
+
     /** The type of file at a path. */
     public enum Kind {
         NOTHING,

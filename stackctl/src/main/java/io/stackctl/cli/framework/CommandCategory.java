@@ -8,7 +8,7 @@ public enum CommandCategory {
     MANAGEMENT("Management", "cluster config context image network node secret service stack swarm volume"),
     RELEASE("Release", "history promote abort stop start rebalance"),
     MONITORING("Monitoring", "dashboard events notify top inspect info"),
-    CONTAINER("Container", "run attach cp"),
+    CONTAINER("Container", "run attach cp port-forward"),
     COMPOSE("Compose File", "validate explain convert export import"),
     OTHER("Other", "completion version help dial-stdio");
 

@@ -41,7 +41,9 @@ public final class NodeRows {
             "EngineVersion",
             "ENGINE VERSION",
             "Conditions",
-            "CONDITIONS");
+            "CONDITIONS",
+            "Version",
+            "VERSION");
 
     private NodeRows() {}
 
@@ -97,6 +99,7 @@ public final class NodeRows {
                         node.conditions().stream()
                                 .map(condition -> condition.kind().label())
                                 .collect(Collectors.joining(",")))
+                .put("Version", node.description().version())
                 .row();
     }
 

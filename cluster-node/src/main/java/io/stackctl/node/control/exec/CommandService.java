@@ -33,7 +33,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Forwards a client's exec, attach or copy request to the node that runs the task's container. */
+/** Forwards a client's exec, attach, copy or port-forward request to the node that runs the task's container. */
 public final class CommandService extends CommandsGrpc.CommandsImplBase {
     private static final Logger LOG = LoggerFactory.getLogger(CommandService.class);
 
@@ -152,6 +152,7 @@ public final class CommandService extends CommandsGrpc.CommandsImplBase {
                 var use = switch (start.getUseCase()) {
                     case ATTACH -> "attach";
                     case TAKE, PUT -> "copy";
+                    case PORT -> "port-forward";
                     case USE_NOT_SET, STAT_PATH, WATCH, VOLUME -> "exec";
                 };
                 LOG.info("{}: {} in task {}", who, use, task.id());
@@ -209,7 +210,8 @@ public final class CommandService extends CommandsGrpc.CommandsImplBase {
             throws StatusException, InterruptedException {
         var session = connected(state, node).orElseThrow(() -> notConnected(state, node));
         boolean command = start.getUseCase() == ExecStart.UseCase.USE_NOT_SET;
-        if (!session.takesCommands() || (!command && session.formats() < ExecLimits.FORMAT_OF_USES)) {
+        int format = start.hasPort() ? ExecLimits.FORMAT_OF_PORTS : ExecLimits.FORMAT_OF_USES;
+        if (!session.takesCommands() || (!command && session.formats() < format)) {
             throw Status.FAILED_PRECONDITION
                     .withDescription("the daemon on node " + hostname(state, node)
                             + " is too old to support this operation remotely; upgrade it")

@@ -16,5 +16,8 @@ final class ExecLimits {
     /** The lowest log format that a node must support for container operations other than exec. */
     static final int FORMAT_OF_USES = 3;
 
+    /** The lowest log format that a node must support to forward a port. */
+    static final int FORMAT_OF_PORTS = 8;
+
     private ExecLimits() {}
 }

@@ -44,6 +44,7 @@ final class NodeReports {
                 ? reported.with(known.dataPath())
                         .withServiceAddresses(known.serviceAddresses())
                         .with(known.networks())
+                        .withVersion(known.version())
                 : reported;
     }
 
