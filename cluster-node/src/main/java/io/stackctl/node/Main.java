@@ -5,7 +5,10 @@ import io.stackctl.node.store.FatalExit;
 import io.stackctl.node.store.StoreException;
 import io.stackctl.node.supervision.HeapKeeper;
 import io.stackctl.node.supervision.LogFile;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.logging.Level;
 import org.slf4j.Logger;
@@ -26,13 +29,30 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] arguments) throws InterruptedException {
-        switch (NodeConfig.parse(arguments, System.getenv())) {
+        var words = List.of(arguments);
+        int keepDns = words.indexOf(KeepDns.OPTION);
+        switch (NodeConfig.parse(keepDns < 0 ? arguments : Arrays.copyOf(arguments, keepDns), System.getenv())) {
             case NodeConfig.Parsed.Help() -> System.out.print(NodeConfig.USAGE);
             case NodeConfig.Parsed.Invalid(var sentence) -> {
                 System.err.println("stackd: " + sentence);
                 System.exit(FAILED);
             }
+            case NodeConfig.Parsed.Valid(var config)
+            when keepDns >= 0 -> System.exit(keepDns(config, words.subList(keepDns + 1, words.size())));
             case NodeConfig.Parsed.Valid(var config) -> run(config);
+        }
+    }
+
+    private static int keepDns(NodeConfig config, List<String> command) throws InterruptedException {
+        if (command.isEmpty()) {
+            System.err.println("stackd: option " + KeepDns.OPTION + " needs a command; see stackd --help");
+            return FAILED;
+        }
+        try {
+            return new KeepDns(command).run(config);
+        } catch (IOException failure) {
+            System.err.println("stackd: " + failure.getMessage());
+            return FAILED;
         }
     }
 

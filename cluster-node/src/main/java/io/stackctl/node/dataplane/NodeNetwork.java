@@ -58,7 +58,7 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
     private static final int DNS_PORT = 53;
 
     /** The resolver's port when the firewall redirects port 53 to it. It is below the kernel's ephemeral port range. */
-    private static final int RESOLVER_PORT = 26_353;
+    static final int RESOLVER_PORT = 26_353;
 
     /** How often the node checks whether its rules have been removed from the host's firewall. */
     private static final Duration FIREWALL_CHECK = Duration.ofSeconds(5);

@@ -11,7 +11,7 @@ public final class DataFiles {
     private DataFiles() {}
 
     /** The file with the last desired node state. */
-    static Path assignment(Path dataDirectory) {
+    public static Path assignment(Path dataDirectory) {
         return dataDirectory.resolve(Membership.AGENT).resolve("assignment");
     }
 

@@ -69,6 +69,7 @@ public record NodeConfig(
             Usage: stackd [--data-dir DIR] [--run-dir DIR] [--host unix://PATH] [--docker-host ADDRESS]
                           [--metrics-addr [HOST:]PORT]
                           [--docker-listen [ADDRESS:]PORT [--docker-name NAME,...]] [--safe-mode]
+                          [--keep-dns COMMAND...]
 
             The stackctl daemon. Runs on every node, usually started by `stackctl swarm init` or by its systemd unit.
 
@@ -86,6 +87,8 @@ public record NodeConfig(
               --safe-mode
                                      On a manager, serve only reads, backups and rm, and do not reconcile. Containers
                                      keep running. Use this to recover from a bug that stops the managers
+              --keep-dns COMMAND...  Instead of starting a daemon, serve container DNS while COMMAND restarts the
+                                     running one, as in: stackd --keep-dns systemctl restart stackd
 
             A locked manager reads its unlock key from $CREDENTIALS_DIRECTORY/stackctl-unlock-key, which systemd provides.
             """;

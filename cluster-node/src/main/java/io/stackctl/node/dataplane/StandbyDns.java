@@ -1,0 +1,112 @@
+package io.stackctl.node.dataplane;
+
+import io.stackctl.node.dataplane.dns.DnsLimits;
+import io.stackctl.node.dataplane.dns.DnsServer;
+import io.stackctl.node.dataplane.tunnel.HostProgram;
+import io.stackctl.node.dataplane.tunnel.Inet;
+import io.stackctl.view.NodePicture;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+/*
+ * The daemon keeps its sockets, so this works with a daemon of any version. An nftables table rewrites the port of each UDP
+ * query after connection tracking has seen it, and that of each response before. Tracked flows are therefore unaffected,
+ * and switching in either direction loses no query. The diversion expires unless it is renewed, in case this process dies.
+ */
+/** A second DNS server that takes the queries of this node's containers while the daemon restarts. */
+public final class StandbyDns implements AutoCloseable {
+    private static final int PORT = NodeNetwork.RESOLVER_PORT + 1;
+
+    /** A daemon would remove a table with the prefix {@code stackctl-} as abandoned. */
+    private static final String TABLE = "ip stackctl_dns";
+
+    private static final Duration EXPIRY = Duration.ofSeconds(10);
+    private static final Duration RENEWAL = Duration.ofSeconds(3);
+
+    private final DnsServer server;
+    private final HostProgram nft;
+    private Set<InetAddress> diverted = Set.of();
+    private long renewedAt;
+
+    public StandbyDns(DnsServer server) throws IOException {
+        this.server = server;
+        this.nft = HostProgram.find("nft").orElseThrow(() -> new IOException("nft is not installed"));
+        if (sockets(PORT) > 0) {
+            throw new IOException("UDP port " + PORT + " is in use");
+        }
+        // On the input hook, the daemon would take the rule that drops for a host firewall.
+        apply("""
+                table %1$s
+                delete table %1$s
+                table %1$s {
+                  set served { type ipv4_addr; }
+                  set diverted { type ipv4_addr; flags timeout; }
+                  chain direct {
+                    type filter hook prerouting priority -350;
+                    ip daddr @served meta l4proto { tcp, udp } th dport %3$d drop
+                  }
+                  chain queries {
+                    type filter hook input priority 1000;
+                    ip daddr @diverted udp dport %2$d udp dport set %3$d
+                  }
+                  chain responses {
+                    type filter hook output priority -350;
+                    ip saddr @served udp sport %3$d udp sport set %2$d
+                  }
+                }
+                """.formatted(TABLE, NodeNetwork.RESOLVER_PORT, PORT));
+    }
+
+    /** Serves the names of this state. Call it at least every few seconds to keep the queries coming. */
+    public void serve(NodePicture state) throws IOException {
+        server.use(new NodeDnsDirectory(state, NodeClients.NONE.next(state)));
+        var gateways = new HashSet<InetAddress>();
+        LocalPortFilter.of(state).networks().values().forEach(network -> gateways.add(Inet.of(network.gateway())));
+        var _ = server.listenOn(gateways, PORT);
+        if (diverted.equals(server.listening()) && System.nanoTime() - renewedAt < RENEWAL.toNanos()) {
+            return;
+        }
+        diverted = server.listening();
+        renewedAt = System.nanoTime();
+        apply("flush set " + TABLE + " diverted\n"
+                + diverted.stream()
+                        .map(address ->
+                                "add element %1$s served { %2$s }\nadd element %1$s diverted { %2$s timeout %3$ds }\n"
+                                        .formatted(TABLE, address.getHostAddress(), EXPIRY.toSeconds()))
+                        .collect(Collectors.joining()));
+    }
+
+    /** Whether the daemon listens on as many addresses as this server. */
+    public boolean daemonListens() throws IOException {
+        return sockets(NodeNetwork.RESOLVER_PORT) >= diverted.size();
+    }
+
+    /** Sends new queries to the daemon again, and leaves time for the responses that upstream resolvers still owe. */
+    public void drain() throws IOException, InterruptedException {
+        apply("flush set " + TABLE + " diverted\n");
+        TimeUnit.NANOSECONDS.sleep(DnsLimits.UPSTREAM_TIMEOUT.toNanos());
+    }
+
+    private static long sockets(int port) throws IOException {
+        var bound = ":%04X 00000000:0000 ".formatted(port);
+        return Files.readAllLines(Path.of("/proc/net/udp")).stream()
+                .filter(line -> line.contains(bound))
+                .count();
+    }
+
+    private void apply(String statements) throws IOException {
+        var _ = nft.run(statements, "-f", "-");
+    }
+
+    @Override
+    public void close() throws IOException {
+        apply("delete table " + TABLE + "\n");
+    }
+}
