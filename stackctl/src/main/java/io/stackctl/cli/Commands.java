@@ -95,7 +95,7 @@ public final class Commands {
             group("node", "Manage nodes", NodeCommands.ALL),
             group("notify", "Manage the webhooks that are notified of problems", NotifyCommands.ALL),
             group("swarm", "Manage the swarm", ClusterCommands.SWARM),
-            group("cluster", "Back up, restore and recover the cluster", ClusterCommands.CLUSTER),
+            group("cluster", "Create, upgrade, back up and recover the cluster", ClusterCommands.CLUSTER),
             group("stack", "Manage stacks", List.of(DEPLOY, REMOVE, LIST_STACKS, TASKS, SERVICES, CONFIG)),
             group("context", "Manage contexts (named cluster connections)", ContextCommands.ALL),
             leaf(InspectCommand::new, "inspect"),

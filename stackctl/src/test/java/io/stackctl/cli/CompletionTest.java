@@ -96,7 +96,8 @@ class CompletionTest {
     void everyCommandIsProposedByItsFirstNameAndWithItsMeaning() {
         var run = CommandRun.of(cluster, requested("node "));
         assertThat(run.out())
-                .startsWith("demote\tDemote one or more managers ")
+                .startsWith("add\tInstall servers over SSH ")
+                .contains("\ndemote\tDemote one or more managers ")
                 .contains("\nls\tList nodes in the swarm\n")
                 .doesNotContain("list\t");
     }

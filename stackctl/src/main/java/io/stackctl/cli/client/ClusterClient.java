@@ -80,15 +80,7 @@ public final class ClusterClient implements AutoCloseable {
                 var channel = created.await();
                 yield new ClusterClient(channel, channel, thread::close);
             }
-            case HostAddress.Ssh there -> {
-                var ssh = SshConnection.open(SshConnection.command("ssh", there));
-                var thread = new ConnectionThread();
-                var channel = UnixConnection.open(ssh.socket(), thread);
-                yield new ClusterClient(channel, channel, () -> {
-                    thread.close();
-                    ssh.close();
-                });
-            }
+            case HostAddress.Ssh there -> overSsh(SshConnection.command("ssh", there));
             case HostAddress.Tcp there -> {
                 var file = there.certificate()
                         .orElseThrow(
@@ -108,6 +100,17 @@ public final class ClusterClient implements AutoCloseable {
                 yield new ClusterClient(connection, channel, thread::close);
             }
         };
+    }
+
+    /** Connects through an ssh command line that runs {@code stackctl dial-stdio}. */
+    public static ClusterClient overSsh(List<String> command) throws ClusterException, InterruptedException {
+        var ssh = SshConnection.open(command);
+        var thread = new ConnectionThread();
+        var channel = UnixConnection.open(ssh.socket(), thread);
+        return new ClusterClient(channel, channel, () -> {
+            thread.close();
+            ssh.close();
+        });
     }
 
     /** Returns a client that uses {@code channel} and closes it when the client is closed. */

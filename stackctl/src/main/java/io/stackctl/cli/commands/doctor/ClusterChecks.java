@@ -39,7 +39,7 @@ public final class ClusterChecks {
         }
     }
 
-    public List<Finding> run(Reach reach) {
+    public List<Finding> run() {
         var found = new ArrayList<Finding>();
         found.add(quorum());
         found.addAll(down());
@@ -47,6 +47,12 @@ public final class ClusterChecks {
         found.addAll(engines());
         found.addAll(ConditionChecks.of(nodes.nodes()));
         found.add(formats());
+        return List.copyOf(found);
+    }
+
+    /** Also connects to the other managers. */
+    public List<Finding> run(Reach reach) {
+        var found = new ArrayList<>(run());
         managers().stream()
                 .filter(node -> !node.id().value().equals(nodes.self()))
                 .filter(node -> !node.status().address().isEmpty())

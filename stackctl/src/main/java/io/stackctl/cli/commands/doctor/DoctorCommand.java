@@ -143,7 +143,8 @@ public final class DoctorCommand implements Callable<Integer> {
                         "start Docker Engine, or specify its socket with stackd --docker-host");
     }
 
-    private List<Finding> cluster(ClusterClient client, DaemonStatus status) throws InterruptedException {
+    private List<Finding> cluster(ClusterClient client, DaemonStatus status)
+            throws CommandException, InterruptedException {
         if (status.locked()) {
             return List.of(
                     Finding.fail("cluster", "this manager is locked and starts no tasks", "stackctl swarm unlock"));
@@ -165,7 +166,10 @@ public final class DoctorCommand implements Callable<Integer> {
         }
         try {
             var nodes = client.nodes();
-            var found = new ArrayList<>(new ClusterChecks(nodes).run(ClusterChecks.Reach::byTcp));
+            var checks = new ClusterChecks(nodes);
+            // An SSH client needs no route to the managers' addresses, which are often private.
+            var found = new ArrayList<>(
+                    context.host() instanceof HostAddress.Ssh ? checks.run() : checks.run(ClusterChecks.Reach::byTcp));
             boolean admin = nodes.grant().isAdmin();
             if (admin) {
                 found.addAll(adminOnly("packets between containers", () -> connectivity(client, nodes)));

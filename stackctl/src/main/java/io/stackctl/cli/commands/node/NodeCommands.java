@@ -8,6 +8,7 @@ import java.util.List;
 /** The {@code node} subcommands. */
 public final class NodeCommands {
     public static final List<Branch> ALL = List.of(
+            leaf(AddNodesCommand::new, "add"),
             leaf(DemoteNodesCommand::new, "demote"),
             leaf(InspectNodeCommand::new, "inspect"),
             leaf(ListNodesCommand::new, "ls", "list"),

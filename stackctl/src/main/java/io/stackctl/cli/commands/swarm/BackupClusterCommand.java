@@ -1,6 +1,7 @@
 package io.stackctl.cli.commands.swarm;
 
 import io.stackctl.cli.client.DisasterRecoveryClient.Label;
+import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.framework.AtomicNewFile;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
@@ -49,6 +50,12 @@ public final class BackupClusterCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
+        write(output, passphrase);
+        return ExitCode.SUCCESS.number();
+    }
+
+    void write(String output, PassphraseOption passphrase)
+            throws CommandException, ClusterException, InterruptedException {
         var name = output.isEmpty() ? "stackctl-" + STAMP.format(context.clock().instant()) + ".backup" : output;
         try (var file = AtomicNewFile.at(Path.of(name))) {
             var secret = passphrase.read(context, true);
@@ -66,7 +73,6 @@ public final class BackupClusterCommand implements Callable<Integer> {
             throw CommandException.error("cannot write " + name + ": " + FileErrors.reason(failure));
         }
         context.printLine(name);
-        return ExitCode.SUCCESS.number();
     }
 
     private void printResult(String name, Label label, long size) {

@@ -10,8 +10,10 @@ import java.util.List;
 public final class ClusterCommands {
     public static final List<Branch> CLUSTER = List.of(
             leaf(BackupClusterCommand::new, "backup"),
+            leaf(CreateClusterCommand::new, "create"),
             leaf(RecoverClusterCommand::new, "recover"),
-            leaf(RestoreClusterCommand::new, "restore"));
+            leaf(RestoreClusterCommand::new, "restore"),
+            leaf(UpgradeClusterCommand::new, "upgrade"));
 
     public static final List<Branch> SWARM = List.of(
             leaf(RootCertificateCommand::new, "ca"),

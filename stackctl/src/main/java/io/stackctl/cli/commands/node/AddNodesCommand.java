@@ -1,0 +1,70 @@
+package io.stackctl.cli.commands.node;
+
+import io.stackctl.cli.commands.doctor.DoctorCommand;
+import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.ExitCode;
+import io.stackctl.cli.provision.Logins;
+import io.stackctl.cli.provision.NodeSetup;
+import io.stackctl.cli.provision.PackageOptions;
+import io.stackctl.cli.provision.PlanOptions;
+import io.stackctl.cluster.Node;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code stackctl node add}. */
+@Command(
+        description = "Install servers over SSH and join them to the cluster",
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  stackctl node add ubuntu@d",
+            "  stackctl node add --manager root@e root@f",
+            "",
+            "Checks every host and shows a plan before it changes anything. Installs Docker Engine where it is missing, and ends with stackctl doctor. After an interruption, run the same command again."
+        })
+public final class AddNodesCommand implements Callable<Integer> {
+    private final CommandContext context;
+
+    @Parameters(
+            arity = "1..*",
+            paramLabel = "HOST",
+            description = "SSH login, as [USER@]HOST[:PORT]: root, or a user with passwordless sudo")
+    private List<String> hosts = new ArrayList<>();
+
+    @Option(names = "--manager", description = "Join as managers instead of workers")
+    private boolean manager;
+
+    @Option(
+            names = "--interface",
+            paramLabel = "INTERFACE",
+            description = "Network interface for traffic between nodes (default: that of the route to the managers)")
+    private String device = "";
+
+    @Mixin
+    private final PackageOptions packages = new PackageOptions();
+
+    @Mixin
+    private final PlanOptions approval = new PlanOptions();
+
+    public AddNodesCommand(CommandContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public Integer call() throws Exception {
+        var addresses = Logins.parse(hosts);
+        try (var cluster = context.connect();
+                var logins = new Logins(context)) {
+            if (!new NodeSetup(context, logins, packages, approval, device)
+                    .add(cluster, addresses, manager ? Node.Role.MANAGER : Node.Role.WORKER)) {
+                return ExitCode.SUCCESS.number();
+            }
+        }
+        context.printNotice("Running stackctl doctor.");
+        return new DoctorCommand(context).call();
+    }
+}

@@ -1,0 +1,73 @@
+package io.stackctl.cli.commands.swarm;
+
+import io.stackctl.cli.commands.doctor.DoctorCommand;
+import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.ExitCode;
+import io.stackctl.cli.framework.GlobalOptions;
+import io.stackctl.cli.provision.Logins;
+import io.stackctl.cli.provision.NodeSetup;
+import io.stackctl.cli.provision.PackageOptions;
+import io.stackctl.cli.provision.PlanOptions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code stackctl cluster create}. */
+@Command(
+        description = "Install servers over SSH, form a cluster of managers, and create a context for it",
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  stackctl cluster create prod root@a root@b root@c",
+            "  stackctl cluster create staging ubuntu@host:2222 --package ~/Downloads",
+            "",
+            "Checks every host and shows a plan before it changes anything. Installs Docker Engine where it is missing, and ends with stackctl doctor. After an interruption, run the same command again."
+        })
+public final class CreateClusterCommand implements Callable<Integer> {
+    private final CommandContext context;
+
+    @Parameters(index = "0", paramLabel = "NAME", description = "Name of the new context")
+    private String name = "";
+
+    @Parameters(
+            index = "1..*",
+            arity = "1..*",
+            paramLabel = "HOST",
+            description = "SSH login, as [USER@]HOST[:PORT]: root, or a user with passwordless sudo")
+    private List<String> hosts = new ArrayList<>();
+
+    @Option(
+            names = "--interface",
+            paramLabel = "INTERFACE",
+            description =
+                    "Network interface for traffic between nodes (default: a shared private network, otherwise that of the default route)")
+    private String device = "";
+
+    @Mixin
+    private final PackageOptions packages = new PackageOptions();
+
+    @Mixin
+    private final PlanOptions approval = new PlanOptions();
+
+    public CreateClusterCommand(CommandContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public Integer call() throws Exception {
+        try (var logins = new Logins(context)) {
+            if (!new NodeSetup(context, logins, packages, approval, device).create(name, Logins.parse(hosts))) {
+                return ExitCode.SUCCESS.number();
+            }
+        }
+        context.printNotice("Created the cluster and the context " + name + ". Running stackctl doctor.");
+        var created = new GlobalOptions();
+        created.context = name;
+        return new DoctorCommand(new CommandContext(
+                        context.terminal(), context.environment(), context.clock(), context.connector(), created))
+                .call();
+    }
+}

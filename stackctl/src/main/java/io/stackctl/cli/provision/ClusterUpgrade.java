@@ -1,0 +1,175 @@
+package io.stackctl.cli.provision;
+
+import io.stackctl.cli.client.ClusterClient;
+import io.stackctl.cli.client.Responses;
+import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.client.connection.HostAddress;
+import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.CommandException;
+import io.stackctl.cluster.Node;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Upgrades one node at a time, and only while the whole cluster is healthy. Workers go first and the leader last, so a bad
+ * package fails where it does the least harm, and before the log format changes.
+ *
+ * @param timeout how long the cluster may take to become healthy after each node
+ */
+public record ClusterUpgrade(
+        CommandContext context, Logins logins, PackageOptions packages, PlanOptions approval, Duration timeout) {
+    /** The fewest managers that keep their quorum while one restarts. */
+    private static final int REDUNDANT_MANAGERS = 3;
+
+    /** Writes a backup of the cluster. */
+    public interface Backup {
+        void write() throws CommandException, ClusterException, InterruptedException;
+    }
+
+    private record Target(Host host, Node node, PackageFile file) {
+        boolean isManager() {
+            return node.role() == Node.Role.MANAGER;
+        }
+    }
+
+    /** {@code addresses} add to or replace the logins in the nodes' labels. Returns false after a dry run. */
+    public boolean run(List<HostAddress.Ssh> addresses, Backup backup)
+            throws CommandException, ClusterException, InterruptedException {
+        packages.check();
+        var all = check(addresses);
+        var pending = all.stream()
+                .filter(target -> !target.host().runs(target.file()))
+                .toList();
+        if (pending.isEmpty()) {
+            context.printLine(
+                    "All nodes already run " + all.getFirst().file().version().text() + ".");
+            return !approval.dryRun;
+        }
+        if (!approval.approve(context, plan(all, pending))) {
+            return false;
+        }
+        backup.write();
+        var manager = all.getLast().host();
+        List<String> degraded;
+        try (var cluster = manager.server().connect()) {
+            for (var target : all) {
+                target.host().recordLogin(cluster, target.node().id().value());
+            }
+            degraded = ClusterHealth.ofServices(cluster);
+        }
+        degraded.forEach(problem ->
+                context.printNotice("WARNING: " + problem + " before the upgrade, which will not wait for it"));
+        for (var target : pending) {
+            try {
+                // A manager serves reads only when it has caught up, so a restarted one is asked itself.
+                upgrade(target, target.isManager() ? target.host() : manager, degraded);
+            } catch (CommandException | ClusterException failure) {
+                throw CommandException.error(
+                        failure.getMessage() + "\nThe upgrade stopped at "
+                                + target.host().name() + ", after " + pending.indexOf(target) + " of " + pending.size()
+                                + " nodes. The cluster can run with mixed versions. Check stackctl doctor, and journalctl -u stackd on that host. Then run the same command again to continue.");
+            }
+        }
+        return true;
+    }
+
+    private Responses.Nodes nodes() throws CommandException, ClusterException, InterruptedException {
+        try (var cluster = context.connect()) {
+            return cluster.nodes();
+        }
+    }
+
+    private List<Target> check(List<HostAddress.Ssh> addresses)
+            throws CommandException, ClusterException, InterruptedException {
+        var problems = new Problems();
+        var nodes = nodes();
+        var hosts = new ArrayList<>(logins.inspect(addresses, problems));
+        for (var node : nodes.nodes()) {
+            var label = node.labels().get(Host.LABEL);
+            if (hostOf(node, hosts).isEmpty() && label != null) {
+                hosts.addAll(logins.inspect(Logins.parse(List.of(label)), problems));
+            }
+            if (hostOf(node, hosts).isEmpty()) {
+                problems.add("node " + node.description().hostname()
+                        + " was not found over SSH; add its [USER@]HOST to the command");
+            }
+        }
+        for (var host : hosts) {
+            HostRequirements.checkInstallation(host, packages, problems);
+            if (nodes.nodes().stream()
+                    .noneMatch(node -> node.id().value().equals(host.facts().node()))) {
+                problems.add(host, "is not a running node of this cluster");
+            }
+        }
+        // Read again, because an inspection waits for the installation of an interrupted run.
+        ClusterHealth.ofNodes(nodes(), _ -> true)
+                .forEach(problem -> problems.add(problem + "; repair it, or remove it with stackctl node rm"));
+        problems.requireNone();
+        var targets = new ArrayList<Target>();
+        for (var node : nodes.nodes()) {
+            var host = hostOf(node, hosts).orElseThrow();
+            targets.add(new Target(host, node, packages.forHost(host.facts())));
+        }
+        targets.sort(Comparator.comparing(Target::isManager)
+                .thenComparing(target -> target.node().id().value().equals(nodes.leader()))
+                .thenComparing(target -> target.host().name()));
+        return targets;
+    }
+
+    private static Optional<Host> hostOf(Node node, List<Host> hosts) {
+        return hosts.stream()
+                .filter(host -> host.facts().node().equals(node.id().value()))
+                .findFirst();
+    }
+
+    private static List<String> plan(List<Target> all, List<Target> pending) {
+        var plan = new ArrayList<>(List.of("Back up the cluster state, and then upgrade in this order:"));
+        for (var target : pending) {
+            plan.add("  " + target.host().name() + " ("
+                    + target.node().role().name().toLowerCase(Locale.ROOT) + ") from "
+                    + target.host().facts().installed() + " to " + target.file().path());
+        }
+        plan.add("Containers keep running. A downgrade may be impossible once all managers are upgraded.");
+        if (all.stream().filter(Target::isManager).count() < REDUNDANT_MANAGERS) {
+            plan.add("WARNING: with fewer than three managers, the cluster accepts no changes while one restarts.");
+        }
+        return plan;
+    }
+
+    private void upgrade(Target target, Host manager, List<String> degraded)
+            throws CommandException, ClusterException, InterruptedException {
+        var host = target.host();
+        String unlockKey;
+        try (var cluster = manager.server().connect()) {
+            awaitHealth(cluster, degraded);
+            unlockKey = target.isManager() && cluster.status().autolock()
+                    ? cluster.swarm().unlockKey(false)
+                    : "";
+        }
+        host.install(context, target.file());
+        try (var cluster = manager.server().connect()) {
+            if (!unlockKey.isEmpty() && cluster.status().locked()) {
+                cluster.swarm().unlock(unlockKey);
+            }
+            context.printNotice(host.name() + ": waiting for the cluster to be healthy");
+            awaitHealth(cluster, degraded);
+        }
+        context.printNotice(host.name() + ": upgraded");
+    }
+
+    private void awaitHealth(ClusterClient cluster, List<String> degraded)
+            throws CommandException, InterruptedException {
+        ClusterHealth.await(
+                timeout,
+                () -> Stream.concat(
+                                ClusterHealth.ofNodes(cluster.nodes(), _ -> true).stream(),
+                                ClusterHealth.ofServices(cluster).stream()
+                                        .filter(problem -> !degraded.contains(problem)))
+                        .toList());
+    }
+}

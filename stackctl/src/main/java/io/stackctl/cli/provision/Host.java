@@ -1,0 +1,47 @@
+package io.stackctl.cli.provision;
+
+import io.stackctl.cli.client.ClusterClient;
+import io.stackctl.cli.client.SwarmClient;
+import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.CommandException;
+import io.stackctl.cli.framework.PeriodicNotice;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** A server and what was found on it before any change. */
+record Host(Server server, HostFacts facts) {
+    /** The node label that tells {@code cluster upgrade} how to log in. */
+    static final String LABEL = "stackctl.ssh";
+
+    String name() {
+        return server.address().destination();
+    }
+
+    /** Whether the package is installed and the daemon has been started from it. */
+    boolean runs(PackageFile file) {
+        return facts.installed().equals(file.version().text()) && facts.restarted();
+    }
+
+    void install(CommandContext context, PackageFile file) throws CommandException, InterruptedException {
+        context.printNotice(name() + ": uploading " + file.path().getFileName());
+        try (var _ = new PeriodicNotice(
+                context,
+                Limits.NOTICE,
+                waited -> name() + ": still working after " + waited.toSeconds()
+                        + "s; see /var/log/stackctl-install.log there")) {
+            server.upload(file.path());
+            context.printNotice(name() + ": installing");
+            var _ = server.run(List.of("install_node", file.version().text(), file.sha256()));
+            var _ = server.run(List.of("await_daemon"));
+        }
+    }
+
+    void recordLogin(ClusterClient cluster, String node) throws ClusterException, InterruptedException {
+        var label = new TreeMap<>(Map.of(LABEL, server.address().toString()));
+        var _ = cluster.swarm()
+                .update(node, new SwarmClient.NodeUpdate(Optional.empty(), Optional.empty(), label, List.of()));
+    }
+}

@@ -1,0 +1,140 @@
+package io.stackctl.cli.provision;
+
+import io.stackctl.spec.Ipv4Address;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The output of the step {@code inspect}. A text is empty if the host has no such thing. */
+record HostFacts(List<String> lines, Instant receivedAt) {
+    /** An IPv4 address of an interface. */
+    record Address(String device, Ipv4Address ip, int prefix) {}
+
+    static HostFacts parse(String output, Instant receivedAt) {
+        return new HostFacts(output.lines().toList(), receivedAt);
+    }
+
+    String hostname() {
+        return text("hostname");
+    }
+
+    /** The CPU architecture, as {@code uname -m} prints it. */
+    String machine() {
+        return text("machine");
+    }
+
+    String glibc() {
+        return text("glibc");
+    }
+
+    String nftables() {
+        return text("nftables");
+    }
+
+    boolean systemd() {
+        return has("systemd");
+    }
+
+    /** {@code deb} or {@code rpm}. */
+    String packageFormat() {
+        return text("packages");
+    }
+
+    long freeMebibytes() {
+        return number("free");
+    }
+
+    Duration clockSkew() {
+        return Duration.ofSeconds(number("time") - receivedAt.getEpochSecond()).abs();
+    }
+
+    List<Address> addresses() {
+        return all("address")
+                .map(text -> text.split("[ /]", -1))
+                .filter(parts -> parts.length > 1)
+                .flatMap(parts -> Ipv4Address.parse(parts[1]).stream()
+                        .map(ip -> new Address(
+                                parts[0], ip, parts.length > 2 ? Integer.parseInt(parts[2]) : Integer.SIZE)))
+                .toList();
+    }
+
+    /** The interface of the default route. */
+    String uplink() {
+        return text("uplink");
+    }
+
+    /** {@code port} has the form {@code 2377/tcp}. */
+    boolean listensOn(String port) {
+        return all("listening").anyMatch(port::equals);
+    }
+
+    /** The version of Docker Engine; {@code unknown} if there is only a {@code docker} command. */
+    String engine() {
+        return text("engine");
+    }
+
+    boolean engineInstallable() {
+        return has("engine-package");
+    }
+
+    boolean inDockerSwarm() {
+        return all("swarm").anyMatch(state -> !state.isEmpty() && !state.equals("inactive"));
+    }
+
+    /** The version of the stackctl package. */
+    String installed() {
+        return text("installed");
+    }
+
+    /** Whether a daemon was installed from the archive or the image. */
+    boolean unpackaged() {
+        return has("unpackaged");
+    }
+
+    /** Whether the running daemon is the installed build. */
+    boolean restarted() {
+        return has("restarted");
+    }
+
+    boolean member() {
+        return text("state").equals("active");
+    }
+
+    boolean locked() {
+        return text("state").equals("locked");
+    }
+
+    /** Whether the host has a node's data, but no daemon responds. */
+    boolean stopped() {
+        return has("data") && !has("state");
+    }
+
+    String node() {
+        return text("node");
+    }
+
+    String cluster() {
+        return text("cluster");
+    }
+
+    String advertised() {
+        return text("advertised");
+    }
+
+    private boolean has(String key) {
+        return !text(key).isEmpty();
+    }
+
+    private long number(String key) {
+        return text(key).matches("[0-9]{1,15}") ? Long.parseLong(text(key)) : 0;
+    }
+
+    private String text(String key) {
+        return all(key).findFirst().orElse("");
+    }
+
+    private Stream<String> all(String key) {
+        return lines.stream().filter(line -> line.startsWith(key + "=")).map(line -> line.substring(key.length() + 1));
+    }
+}

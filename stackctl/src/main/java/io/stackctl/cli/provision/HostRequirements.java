@@ -1,0 +1,96 @@
+package io.stackctl.cli.provision;
+
+import io.stackctl.cli.framework.CommandException;
+import java.util.List;
+
+/** Checks whether a host can be installed, and whether it can become a node. */
+final class HostRequirements {
+    /** The default ports between nodes. */
+    static final List<String> PORTS = List.of("2377/tcp", "4789/udp", "4788/udp");
+
+    private static final String GLIBC = "2.28";
+    private static final String ENGINE = "20.10";
+    private static final String NFTABLES = "1.0";
+
+    /** Debian and Ubuntu releases with an older glibc have nftables 0.9. A new host may have no package lists to ask. */
+    private static final String GLIBC_WITH_NFTABLES = "2.35";
+
+    private HostRequirements() {}
+
+    static void checkInstallation(Host host, PackageOptions packages, Problems problems) {
+        var facts = host.facts();
+        if (!facts.systemd() || facts.packageFormat().isEmpty() || new Version(facts.glibc()).isBefore(GLIBC)) {
+            problems.add(
+                    host,
+                    "needs Linux with systemd, apt or dnf, and glibc " + GLIBC
+                            + " or newer; on other systems, use the archive or the container image");
+            return;
+        }
+        if (facts.unpackaged()) {
+            problems.add(host, "its daemon was not installed from a package; join or upgrade this host manually");
+        }
+        if (facts.stopped()) {
+            problems.add(
+                    host,
+                    "has a node's data, but the daemon does not respond; finish any interrupted installation (dpkg --configure -a), and run systemctl start stackd there");
+        }
+        if (facts.locked()) {
+            problems.add(host, "is a locked manager; run stackctl swarm unlock there");
+        }
+        if (facts.clockSkew().compareTo(Limits.CLOCK_SKEW) > 0) {
+            problems.add(
+                    host,
+                    "its clock differs from this computer's by "
+                            + facts.clockSkew().toSeconds()
+                            + "s; synchronize both, for example with timedatectl set-ntp true");
+        }
+        try {
+            var file = packages.forHost(facts);
+            if (file.version().isBefore(facts.installed())) {
+                problems.add(
+                        host,
+                        "has stackctl " + facts.installed() + ", which is newer than " + file.path()
+                                + "; use a newer package");
+            }
+            if (!host.runs(file) && facts.freeMebibytes() < Limits.FREE_MEBIBYTES) {
+                problems.add(
+                        host,
+                        "has " + facts.freeMebibytes() + " MiB free in /usr or /var, and needs " + Limits.FREE_MEBIBYTES
+                                + " MiB");
+            }
+        } catch (CommandException failure) {
+            problems.add(host, String.valueOf(failure.getMessage()));
+        }
+    }
+
+    static void checkNewNode(Host host, Problems problems) {
+        var facts = host.facts();
+        if (facts.engine().isEmpty() && !facts.engineInstallable()) {
+            problems.add(host, "its distribution has no Docker Engine package; install the engine first");
+        }
+        if (!facts.engine().isEmpty() && new Version(facts.engine()).isBefore(ENGINE)) {
+            problems.add(
+                    host,
+                    "its Docker Engine version is " + facts.engine() + "; install Docker Engine " + ENGINE
+                            + " or newer (not the snap or Podman)");
+        }
+        boolean oldDistribution =
+                facts.packageFormat().equals("deb") && new Version(facts.glibc()).isBefore(GLIBC_WITH_NFTABLES);
+        if (facts.nftables().isEmpty() ? oldDistribution : new Version(facts.nftables()).isBefore(NFTABLES)) {
+            problems.add(
+                    host,
+                    "needs nftables " + NFTABLES
+                            + " or newer for traffic between nodes; install it, or use a newer system such as Debian 12");
+        }
+        if (facts.inDockerSwarm()) {
+            problems.add(
+                    host,
+                    "is part of a Docker swarm; see stackctl import --help to migrate its stacks, or run docker swarm leave there");
+        } else {
+            PORTS.stream()
+                    .filter(facts::listensOn)
+                    .forEach(port -> problems.add(
+                            host, "port " + port + " is in use; find the program with ss -lntup, and stop it"));
+        }
+    }
+}

@@ -1,0 +1,68 @@
+package io.stackctl.cli.provision;
+
+import io.stackctl.cli.client.connection.HostAddress;
+import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.CommandException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The SSH connections of one command. */
+public final class Logins implements AutoCloseable {
+    private final CommandContext context;
+    private final Dialer dialer;
+    private final List<Server> open = new ArrayList<>();
+
+    interface Dialer {
+        Server open(HostAddress.Ssh address) throws CommandException, InterruptedException;
+    }
+
+    public Logins(CommandContext context) {
+        this(context, address -> SshServer.open("ssh", address));
+    }
+
+    Logins(CommandContext context, Dialer dialer) {
+        this.context = context;
+        this.dialer = dialer;
+    }
+
+    /** Parses arguments of the form {@code [USER@]HOST[:PORT]}. */
+    public static List<HostAddress.Ssh> parse(List<String> hosts) throws CommandException {
+        var parsed = new ArrayList<HostAddress.Ssh>();
+        for (var text : hosts) {
+            if (!(HostAddress.parse(text.contains("://") ? text : "ssh://" + text)
+                            .orElse(HostAddress.DEFAULT)
+                    instanceof HostAddress.Ssh address)) {
+                throw CommandException.error("invalid host " + text + ": expected [USER@]HOST[:PORT]");
+            }
+            if (parsed.contains(address)) {
+                throw CommandException.error("host " + text + " is listed twice");
+            }
+            parsed.add(address);
+        }
+        return parsed;
+    }
+
+    /** Logs in to one host at a time, because ssh may prompt. A host that fails is left out and added to the problems. */
+    List<Host> inspect(List<HostAddress.Ssh> addresses, Problems problems) throws InterruptedException {
+        var hosts = new ArrayList<Host>();
+        for (var address : addresses) {
+            context.printNotice(address.destination() + ": checking");
+            try {
+                var server = dialer.open(address);
+                open.add(server);
+                hosts.add(new Host(
+                        server,
+                        HostFacts.parse(
+                                server.run(List.of("inspect")), context.clock().instant())));
+            } catch (CommandException failure) {
+                problems.add(String.valueOf(failure.getMessage()));
+            }
+        }
+        return hosts;
+    }
+
+    @Override
+    public void close() {
+        open.forEach(Server::close);
+    }
+}

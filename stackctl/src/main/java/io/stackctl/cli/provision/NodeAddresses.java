@@ -1,0 +1,153 @@
+package io.stackctl.cli.provision;
+
+import io.stackctl.cli.framework.CommandException;
+import io.stackctl.spec.Ipv4Address;
+import io.stackctl.spec.Subnet;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Chooses the address that each host advertises, and checks that the hosts reach each other there. */
+final class NodeAddresses {
+    private static final int PORT = 2377;
+
+    /** Clouds route between the subnets of a private network, which is usually a /16. */
+    private static final int ROUTED_PREFIX = 16;
+
+    private static final List<Subnet> PRIVATE = Stream.of(
+                    "10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "100.64.0.0/10")
+            .map(text -> Subnet.parse(text).orElseThrow())
+            .toList();
+
+    private NodeAddresses() {}
+
+    /**
+     * Returns one address for each host, in order.
+     *
+     * @param device the interface that the user chose, or empty
+     * @param managers the {@code ADDRESS:PORT} of the existing managers
+     */
+    static List<String> choose(List<Host> hosts, String device, List<String> managers)
+            throws CommandException, InterruptedException {
+        // Public addresses are never a fallback for a blocked private network, because overlay traffic is not
+        // encrypted.
+        var choices = device.isEmpty() && managers.isEmpty() ? privateNetworks(hosts) : List.<List<String>>of();
+        if (choices.isEmpty()) {
+            var addresses = new ArrayList<String>();
+            for (var host : hosts) {
+                addresses.add(address(host, device, managers));
+            }
+            choices = List.of(addresses);
+        }
+        var problems = new ArrayList<String>();
+        for (var choice : choices) {
+            var blocked = blocked(hosts, choice, managers);
+            if (blocked.isEmpty()) {
+                return choice;
+            }
+            problems.addAll(blocked);
+        }
+        throw CommandException.error(String.join("\n", problems) + "\n" + firewallRules(choices.getFirst(), managers)
+                + "\nTo use another network, specify --interface. Nothing was changed.");
+    }
+
+    static String firewallRules(List<String> addresses, List<String> others) {
+        var all = Stream.concat(others.stream().map(NodeAddresses::withoutPort), addresses.stream())
+                .distinct()
+                .collect(Collectors.joining(" "));
+        return "Firewalls must allow " + String.join(", ", HostRequirements.PORTS)
+                + " between all nodes. With ufw, run on each node:\n  for node in " + all
+                + "; do\n    ufw allow proto tcp from $node to any port 2377; ufw allow proto udp from $node to any port 4788,4789\n  done";
+    }
+
+    static boolean isPublic(String address) {
+        return Ipv4Address.parse(address)
+                .filter(ip -> PRIVATE.stream().noneMatch(range -> range.contains(ip)))
+                .isPresent();
+    }
+
+    /** Returns the hosts' addresses on each private network that they share. Dedicated interfaces come first. */
+    private static List<List<String>> privateNetworks(List<Host> hosts) {
+        var first = hosts.getFirst().facts();
+        return first.addresses().stream()
+                .filter(address -> !isPublic(address.ip().toString()))
+                .sorted(Comparator.comparing(address -> address.device().equals(first.uplink())))
+                .map(address -> hosts.stream()
+                        .flatMap(host -> nearest(host, address).stream())
+                        .distinct()
+                        .toList())
+                .filter(addresses -> addresses.size() == hosts.size())
+                .toList();
+    }
+
+    private static Optional<String> nearest(Host host, HostFacts.Address other) {
+        return host.facts().addresses().stream()
+                .map(HostFacts.Address::ip)
+                .filter(ip -> commonBits(ip, other.ip()) >= Math.min(other.prefix(), ROUTED_PREFIX))
+                .max(Comparator.comparingInt(ip -> commonBits(ip, other.ip())))
+                .map(Ipv4Address::toString);
+    }
+
+    private static int commonBits(Ipv4Address one, Ipv4Address other) {
+        return Integer.numberOfLeadingZeros(one.bits() ^ other.bits());
+    }
+
+    private static String address(Host host, String device, List<String> managers)
+            throws CommandException, InterruptedException {
+        if (host.facts().member()) {
+            return host.facts().advertised();
+        }
+        if (device.isEmpty() && !managers.isEmpty()) {
+            var manager = withoutPort(managers.getFirst());
+            return host.server()
+                    .run(List.of("source_address", manager))
+                    .lines()
+                    .filter(line -> line.startsWith("source="))
+                    .map(line -> line.substring("source=".length()))
+                    .findFirst()
+                    .orElseThrow(() -> CommandException.error(host.name() + ": has no route to the manager at "
+                            + manager + "; connect it to that network"));
+        }
+        var wanted = device.isEmpty() ? host.facts().uplink() : device;
+        return host.facts().addresses().stream()
+                .filter(address -> address.device().equals(wanted))
+                .map(address -> address.ip().toString())
+                .findFirst()
+                .orElseThrow(() -> CommandException.error(
+                        host.name() + ": found no IPv4 address on " + (wanted.isEmpty() ? "a default route" : wanted)
+                                + "; check ip -4 address there, and specify --interface"));
+    }
+
+    /** A host without a daemon refuses the connection, which shows that no firewall drops it. */
+    private static List<String> blocked(List<Host> hosts, List<String> addresses, List<String> managers)
+            throws CommandException, InterruptedException {
+        var problems = new ArrayList<String>();
+        if (Set.copyOf(addresses).size() < addresses.size()) {
+            return List.of("several hosts have the same address: " + String.join(", ", addresses));
+        }
+        var targets = Stream.concat(managers.stream(), addresses.stream().map(address -> address + ":" + PORT))
+                .distinct()
+                .toList();
+        for (var host : hosts) {
+            var results = host.server()
+                    .run(Stream.concat(Stream.of("probe"), targets.stream()).toList())
+                    .lines()
+                    .toList();
+            for (var target : targets) {
+                if (!results.contains(target + "=open")
+                        && (managers.contains(target) || !results.contains(target + "=closed"))) {
+                    problems.add(host.name() + ": cannot reach " + target);
+                }
+            }
+        }
+        return problems;
+    }
+
+    private static String withoutPort(String address) {
+        return address.replaceFirst(":[0-9]+$", "").replaceAll("[\\[\\]]", "");
+    }
+}

@@ -1,0 +1,262 @@
+package io.stackctl.cli.provision;
+
+import io.stackctl.cli.client.ClusterClient;
+import io.stackctl.cli.client.Requests;
+import io.stackctl.cli.client.Responses;
+import io.stackctl.cli.client.SwarmClient;
+import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.client.connection.HostAddress;
+import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.CommandException;
+import io.stackctl.cli.framework.NamedContexts;
+import io.stackctl.cluster.Node;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+
+/**
+ * Turns hosts into nodes: checks all of them, shows the plan, installs them at the same time, and joins them one by one.
+ * Each run starts from what it finds on the hosts, so an interrupted run can be repeated.
+ *
+ * @param device the interface for traffic between nodes; empty to choose one
+ */
+public record NodeSetup(
+        CommandContext context, Logins logins, PackageOptions packages, PlanOptions approval, String device) {
+    /** The defaults of {@code swarm init}. */
+    private static final int POOL_PREFIX = 24;
+
+    private static final int TASK_HISTORY = 5;
+
+    private record Target(Host host, String address, PackageFile file) {
+        boolean needsInstallation() {
+            return !host.facts().member();
+        }
+    }
+
+    /** Creates a cluster of managers and its context. Returns false after a dry run. */
+    public boolean create(String name, List<HostAddress.Ssh> addresses)
+            throws CommandException, ClusterException, InterruptedException {
+        var contexts = context.contexts();
+        NamedContexts.check(name);
+        // The context is saved before any host changes, which tells an interrupted run from an unrelated cluster.
+        boolean resumed = contexts.exists(name) && contexts.host(name).equals(addresses.getFirst());
+        if (!resumed) {
+            contexts.checkFree(name);
+        }
+        packages.check();
+        var problems = new Problems();
+        var hosts = logins.inspect(addresses, problems);
+        var founder = hosts.stream()
+                .limit(1)
+                .filter(host -> resumed && host.facts().member())
+                .findFirst();
+        var existing = new Responses.Nodes(List.of(), "", "", List.of(), List.of());
+        if (founder.isPresent()) {
+            try (var cluster = founder.get().server().connect()) {
+                existing = cluster.nodes();
+            }
+        }
+        var targets = check(hosts, existing, problems);
+        var plan = plan(targets, Node.Role.MANAGER, existing);
+        var first = hosts.getFirst().server();
+        plan.add("The context " + name + " will connect to " + first.address() + " and become the current context."
+                + (first.usesSudo() ? " For that, the user is added to the docker group there." : ""));
+        if (hosts.size() % 2 == 0) {
+            plan.add("WARNING: " + hosts.size() + " managers tolerate no more failures than " + (hosts.size() - 1)
+                    + ". Use an odd number, and add workers with stackctl node add.");
+        }
+        if (!approval.approve(context, plan)) {
+            return false;
+        }
+        if (!resumed) {
+            contexts.create(new NamedContexts.NamedContext(name, "", first.address()), Optional.empty());
+        }
+        try {
+            install(targets);
+            if (first.usesSudo()) {
+                var _ = first.run(List.of("grant_access"));
+            }
+            try (var cluster = first.connect()) {
+                if (founder.isEmpty()) {
+                    initialize(cluster, targets.getFirst());
+                }
+                for (var target : targets) {
+                    join(cluster, target, Node.Role.MANAGER);
+                }
+            }
+        } catch (CommandException | ClusterException failure) {
+            throw stopped(failure);
+        }
+        contexts.use(name);
+        return true;
+    }
+
+    /** Adds nodes to the cluster. Returns false after a dry run. */
+    public boolean add(ClusterClient cluster, List<HostAddress.Ssh> addresses, Node.Role role)
+            throws CommandException, ClusterException, InterruptedException {
+        packages.check();
+        // Fails now if the caller is not an admin.
+        var _ = cluster.swarm().joinToken(role, false);
+        var existing = cluster.nodes();
+        var problems = new Problems();
+        var targets = check(logins.inspect(addresses, problems), existing, problems);
+        if (!approval.approve(context, plan(targets, role, existing))) {
+            return false;
+        }
+        try {
+            install(targets);
+            for (var target : targets) {
+                join(cluster, target, role);
+            }
+        } catch (CommandException | ClusterException failure) {
+            throw stopped(failure);
+        }
+        return true;
+    }
+
+    private List<Target> check(List<Host> hosts, Responses.Nodes existing, Problems problems)
+            throws CommandException, InterruptedException {
+        var hostnames = new HashSet<String>();
+        existing.nodes().stream()
+                .filter(node -> node.status().state() == Node.State.READY)
+                .forEach(node -> hostnames.add(node.description().hostname()));
+        for (var host : hosts) {
+            var facts = host.facts();
+            HostRequirements.checkInstallation(host, packages, problems);
+            if (!facts.member()) {
+                HostRequirements.checkNewNode(host, problems);
+                if (!hostnames.add(facts.hostname())) {
+                    problems.add(
+                            host,
+                            "another node is also named " + facts.hostname()
+                                    + "; rename this one with hostnamectl set-hostname");
+                }
+            } else if (existing.nodes().stream()
+                    .noneMatch(node -> node.id().value().equals(facts.node()))) {
+                problems.add(
+                        host,
+                        "is already part of cluster " + facts.cluster()
+                                + "; connect to that with stackctl context create, or run stackctl swarm leave there");
+            }
+        }
+        problems.requireNone();
+        var addresses = NodeAddresses.choose(hosts, device, managers(existing));
+        var targets = new ArrayList<Target>();
+        for (var host : hosts) {
+            targets.add(new Target(host, addresses.get(targets.size()), packages.forHost(host.facts())));
+        }
+        return targets;
+    }
+
+    private static List<String> managers(Responses.Nodes cluster) {
+        return cluster.nodes().stream()
+                .filter(node -> node.role() == Node.Role.MANAGER && cluster.isReachable(node))
+                .map(node -> node.status().address())
+                .toList();
+    }
+
+    private static List<String> plan(List<Target> targets, Node.Role role, Responses.Nodes existing) {
+        var plan = new ArrayList<String>();
+        for (var target : targets) {
+            var facts = target.host().facts();
+            plan.add(target.host().name() + " (" + facts.hostname() + ", " + target.address() + ")");
+            if (target.needsInstallation()) {
+                if (facts.engine().isEmpty()) {
+                    plan.add("  install Docker Engine from the distribution");
+                }
+                plan.add("  install " + target.file().path() + " and its dependencies");
+                plan.add("  become a " + role.name().toLowerCase(Locale.ROOT));
+            } else {
+                plan.add("  is already a node; its version and role stay the same");
+            }
+        }
+        var addresses = targets.stream().map(Target::address).toList();
+        plan.add(NodeAddresses.firewallRules(
+                addresses,
+                existing.nodes().stream().map(node -> node.status().address()).toList()));
+        if (addresses.stream().anyMatch(NodeAddresses::isPublic)) {
+            plan.add(
+                    "WARNING: the nodes use public addresses. Container traffic between them is encrypted only on networks with the encrypted option.");
+        }
+        return plan;
+    }
+
+    private void install(List<Target> targets) throws CommandException, InterruptedException {
+        var installations = targets.stream()
+                .filter(Target::needsInstallation)
+                .<Callable<Optional<String>>>map(target -> () -> {
+                    try {
+                        target.host().install(context, target.file());
+                        return Optional.empty();
+                    } catch (CommandException failure) {
+                        return Optional.of(String.valueOf(failure.getMessage()));
+                    }
+                })
+                .toList();
+        var failures = new ArrayList<String>();
+        try (var executor = Executors.newFixedThreadPool(Limits.INSTALLATIONS)) {
+            for (var result : executor.invokeAll(installations)) {
+                result.get().ifPresent(failures::add);
+            }
+        } catch (ExecutionException bug) {
+            throw new IllegalStateException("unexpected failure of an installation", bug);
+        }
+        if (!failures.isEmpty()) {
+            throw CommandException.error(String.join("\n", failures));
+        }
+    }
+
+    private void initialize(ClusterClient daemon, Target target) throws ClusterException, InterruptedException {
+        context.printNotice(target.host().name() + ": creating the cluster");
+        var _ = daemon.initCluster(new Requests.InitCluster(
+                target.address(),
+                "",
+                List.of(),
+                POOL_PREFIX,
+                TASK_HISTORY,
+                "active",
+                Optional.empty(),
+                Optional.empty(),
+                "",
+                "",
+                false,
+                List.of(),
+                "",
+                0,
+                "",
+                0));
+    }
+
+    private void join(ClusterClient cluster, Target target, Node.Role role)
+            throws CommandException, ClusterException, InterruptedException {
+        var host = target.host();
+        try (var daemon = host.server().connect()) {
+            if (!daemon.status().active()) {
+                context.printNotice(host.name() + ": joining");
+                var token = cluster.swarm().joinToken(role, false).token();
+                daemon.swarm()
+                        .join(new SwarmClient.Join(
+                                token, managers(cluster.nodes()), target.address(), "", "active", ""))
+                        .warnings()
+                        .forEach(warning -> context.printNotice(host.name() + ": WARNING: " + warning));
+            }
+            var id = daemon.status().nodeId();
+            host.recordLogin(cluster, id);
+            ClusterHealth.await(
+                    Limits.HEALTH,
+                    () -> ClusterHealth.ofNodes(
+                            cluster.nodes(), node -> node.id().value().equals(id)));
+        }
+        context.printNotice(host.name() + ": ready");
+    }
+
+    private static CommandException stopped(Exception cause) {
+        return CommandException.error(
+                cause.getMessage() + "\nCorrect this and run the same command again; it continues where it stopped.");
+    }
+}

@@ -1,0 +1,27 @@
+package io.stackctl.cli.provision;
+
+import io.stackctl.cli.client.ClusterClient;
+import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.client.connection.HostAddress;
+import io.stackctl.cli.framework.CommandException;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Root access to a host. */
+interface Server {
+    HostAddress.Ssh address();
+
+    /** Whether the login is an ordinary user who uses sudo. */
+    boolean usesSudo();
+
+    /** Runs a step of {@code host.sh} and returns what it printed. The arguments must not be secret. */
+    String run(List<String> step) throws CommandException, InterruptedException;
+
+    /** Stores the file for the step {@code install_node}. */
+    void upload(Path file) throws CommandException, InterruptedException;
+
+    /** Connects to the host's daemon. */
+    ClusterClient connect() throws ClusterException, InterruptedException;
+
+    void close();
+}

@@ -1,0 +1,184 @@
+package io.stackctl.cli.provision;
+
+import io.stackctl.cli.client.ClusterClient;
+import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.client.connection.HostAddress;
+import io.stackctl.cli.framework.CommandException;
+import io.stackctl.cli.framework.FileErrors;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** A host that is reached with the system's ssh. All commands share one connection, so ssh prompts only once. */
+final class SshServer implements Server {
+    private static final String UPLOAD = "mkdir -p /var/cache/stackctl && cat > /var/cache/stackctl/upload";
+
+    private final String program;
+    private final HostAddress.Ssh address;
+    private final Path directory;
+    private boolean sudo;
+
+    private SshServer(String program, HostAddress.Ssh address, Path directory) {
+        this.program = program;
+        this.address = address;
+        this.directory = directory;
+    }
+
+    static SshServer open(String program, HostAddress.Ssh address) throws CommandException, InterruptedException {
+        SshServer server;
+        try {
+            // The name is short because the path of a socket is limited to about 100 bytes.
+            server = new SshServer(program, address, Files.createTempDirectory("ssh"));
+        } catch (IOException failure) {
+            throw CommandException.error("cannot create a temporary directory: " + FileErrors.reason(failure));
+        }
+        try {
+            server.logIn();
+            return server;
+        } catch (CommandException | InterruptedException failure) {
+            server.close();
+            throw failure;
+        }
+    }
+
+    private void logIn() throws CommandException, InterruptedException {
+        // A shell profile may print other lines.
+        sudo = execute(List.of("id", "-u"), InputStream::nullInputStream)
+                .lines()
+                .noneMatch("0"::equals);
+        if (sudo) {
+            try {
+                var _ = execute(List.of("true"), InputStream::nullInputStream);
+            } catch (CommandException refused) {
+                throw CommandException.error(
+                        refused.getMessage() + "; log in as root, or as a user who can use sudo without a password");
+            }
+        }
+    }
+
+    @Override
+    public HostAddress.Ssh address() {
+        return address;
+    }
+
+    @Override
+    public boolean usesSudo() {
+        return sudo;
+    }
+
+    @Override
+    public String run(List<String> step) throws CommandException, InterruptedException {
+        return execute(
+                Stream.concat(Stream.of("sh", "-s"), step.stream()).toList(),
+                () -> Objects.requireNonNull(SshServer.class.getResourceAsStream("host.sh")));
+    }
+
+    @Override
+    public void upload(Path file) throws CommandException, InterruptedException {
+        var _ = execute(List.of("sh", "-c", UPLOAD), () -> Files.newInputStream(file));
+    }
+
+    @Override
+    public ClusterClient connect() throws ClusterException, InterruptedException {
+        return ClusterClient.overSsh(
+                command(List.of("stackctl", "--host", HostAddress.DEFAULT.toString(), "dial-stdio")));
+    }
+
+    private interface Input {
+        InputStream open() throws IOException;
+    }
+
+    /** Output goes to files, because the process that holds the shared connection may inherit a pipe and keep it open. */
+    private String execute(List<String> words, Input input) throws CommandException, InterruptedException {
+        try (var source = input.open()) {
+            var process = new ProcessBuilder(command(words))
+                    .redirectOutput(directory.resolve("output").toFile())
+                    .redirectError(directory.resolve("errors").toFile())
+                    .start();
+            try {
+                Thread.ofPlatform().daemon().name("ssh-input").start(() -> feed(source, process));
+                if (!process.waitFor(Limits.STEP.toSeconds(), TimeUnit.SECONDS)) {
+                    throw error("no result after " + Limits.STEP.toMinutes() + " minutes");
+                }
+            } finally {
+                process.destroy();
+            }
+            if (process.exitValue() != 0) {
+                var errors = read("errors").replace("\r", "").strip();
+                throw error(errors.isEmpty() ? "ssh exited with code " + process.exitValue() : errors);
+            }
+            return read("output");
+        } catch (IOException failure) {
+            throw error(String.valueOf(failure.getMessage()));
+        }
+    }
+
+    private static void feed(InputStream source, Process process) {
+        try (var input = process.getOutputStream()) {
+            source.transferTo(input);
+        } catch (IOException _) {
+            // The exit code or the checksum reports it.
+        }
+    }
+
+    private String read(String name) throws IOException {
+        try (var file = Files.newInputStream(directory.resolve(name))) {
+            return new String(file.readNBytes(Limits.OUTPUT_BYTES), StandardCharsets.UTF_8);
+        }
+    }
+
+    private CommandException error(String message) {
+        return CommandException.error(address.destination() + ": " + message);
+    }
+
+    private List<String> command(List<String> words) {
+        var command = ssh(
+                "-T",
+                "-oControlMaster=auto",
+                "-oControlPersist=300",
+                "-oConnectTimeout=15",
+                "-oServerAliveInterval=15");
+        command.add((sudo ? "sudo -n " : "")
+                + words.stream()
+                        .map(word -> "'" + word.replace("'", "'\\''") + "'")
+                        .collect(Collectors.joining(" ")));
+        return command;
+    }
+
+    private List<String> ssh(String... options) {
+        var command =
+                new ArrayList<>(List.of(program, "-S", directory.resolve("s").toString()));
+        command.addAll(List.of(options));
+        address.port().ifPresent(port -> command.addAll(List.of("-p", port.toString())));
+        command.addAll(List.of("--", address.destination()));
+        return command;
+    }
+
+    @Override
+    public void close() {
+        try {
+            if (Files.exists(directory.resolve("s"))) {
+                var _ = new ProcessBuilder(ssh("-O", "exit"))
+                        .redirectError(ProcessBuilder.Redirect.DISCARD)
+                        .start()
+                        .waitFor(1, TimeUnit.SECONDS);
+            }
+            for (var name : List.of("output", "errors", "s")) {
+                Files.deleteIfExists(directory.resolve(name));
+            }
+            Files.delete(directory);
+        } catch (IOException _) {
+            // An idle connection closes by itself.
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,286 @@
+package io.stackctl.cli.provision;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.grpc.inprocess.InProcessChannelBuilder;
+import io.grpc.inprocess.InProcessServerBuilder;
+import io.grpc.stub.StreamObserver;
+import io.stackctl.cli.client.ClusterClient;
+import io.stackctl.cli.client.connection.HostAddress;
+import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.CommandException;
+import io.stackctl.cli.framework.GlobalOptions;
+import io.stackctl.cli.framework.Terminal;
+import io.stackctl.cluster.Node;
+import io.stackctl.fixtures.NodeBuilder;
+import io.stackctl.wire.NodeCodec;
+import io.stackctl.wire.proto.ControlGrpc;
+import io.stackctl.wire.proto.DaemonGrpc;
+import io.stackctl.wire.proto.DaemonStatusReply;
+import io.stackctl.wire.proto.DaemonStatusRequest;
+import io.stackctl.wire.proto.InitClusterReply;
+import io.stackctl.wire.proto.InitClusterRequest;
+import io.stackctl.wire.proto.JoinClusterReply;
+import io.stackctl.wire.proto.JoinClusterRequest;
+import io.stackctl.wire.proto.JoinTokenReply;
+import io.stackctl.wire.proto.JoinTokenRequest;
+import io.stackctl.wire.proto.ListNodesReply;
+import io.stackctl.wire.proto.ListNodesRequest;
+import io.stackctl.wire.proto.ListTasksReply;
+import io.stackctl.wire.proto.ListTasksRequest;
+import io.stackctl.wire.proto.UpdateNodeReply;
+import io.stackctl.wire.proto.UpdateNodeRequest;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
+
+/** Bare hosts named a to d, whose daemons form one cluster. Records every change in order. */
+final class FakeHosts implements AutoCloseable {
+    static final String TOKEN = "SWMTKN-1-secret";
+    private static final Instant NOW = Instant.ofEpochSecond(1_000_000);
+
+    final List<String> changes = new CopyOnWriteArrayList<>();
+    final Map<String, Node> nodes = new ConcurrentSkipListMap<>();
+    final Set<String> blocked = new HashSet<>();
+    final ByteArrayOutputStream output = new ByteArrayOutputStream();
+    final PackageOptions packages = new PackageOptions();
+    final PlanOptions approval = new PlanOptions();
+    final CommandContext context;
+    private final Map<String, FakeHost> hosts = new TreeMap<>();
+    private final Path directory;
+
+    FakeHosts(Path directory) throws Exception {
+        this.directory = directory;
+        for (var name : List.of("a", "b", "c", "d")) {
+            hosts.put(name, new FakeHost(name, hosts.size() + 1));
+        }
+        var printer = new PrintStream(output, true, StandardCharsets.UTF_8);
+        context = new CommandContext(
+                new Terminal(printer, printer, InputStream.nullInputStream(), false, false),
+                Map.of("STACKCTL_CONFIG", directory.toString()),
+                InstantSource.fixed(NOW),
+                _ -> host("a").connect(),
+                new GlobalOptions());
+        packages.path = directory.toString();
+        approval.yes = true;
+        release("1.0.0");
+    }
+
+    void release(String version) throws Exception {
+        var file = Files.writeString(directory.resolve("stackctl_" + version + "_amd64.deb"), version);
+        var digest = MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(file));
+        Files.writeString(
+                directory.resolve("SHA256SUMS"), HexFormat.of().formatHex(digest) + "  " + file.getFileName());
+    }
+
+    FakeHost host(String name) {
+        return Objects.requireNonNull(hosts.get(name));
+    }
+
+    Logins logins() {
+        return new Logins(context, address -> host(address.destination()));
+    }
+
+    void setState(String name, Node.State state) {
+        nodes.computeIfPresent(
+                name,
+                (_, node) ->
+                        node.with(new Node.NodeStatus(state, "", node.status().address()), NOW));
+    }
+
+    @Override
+    public void close() {
+        hosts.values().forEach(host -> host.daemon.shutdownNow());
+    }
+
+    private static <T> void respond(StreamObserver<T> to, T message) {
+        to.onNext(message);
+        to.onCompleted();
+    }
+
+    final class FakeHost implements Server {
+        /** Lines of {@code inspect} that take precedence over the usual ones. */
+        String facts = "";
+
+        List<String> addresses;
+        boolean installationFails;
+        Runnable afterInstallation = () -> {};
+        private String installed = "";
+        private final String name;
+        private final String channel = InProcessServerBuilder.generateName();
+        private final io.grpc.Server daemon;
+
+        FakeHost(String name, int number) throws IOException {
+            this.name = name;
+            addresses = List.of("eth0 192.0.2." + number + "/24", "eth1 10.1.0." + number + "/24");
+            daemon = InProcessServerBuilder.forName(channel)
+                    .addService(new Daemon(name))
+                    .addService(new Control())
+                    .build()
+                    .start();
+        }
+
+        @Override
+        public HostAddress.Ssh address() {
+            return new HostAddress.Ssh(name, Optional.empty());
+        }
+
+        @Override
+        public boolean usesSudo() {
+            return false;
+        }
+
+        @Override
+        public String run(List<String> step) throws CommandException {
+            assertThat(step).noneMatch(word -> word.contains(TOKEN));
+            return switch (step.getFirst()) {
+                case "inspect" -> inspect();
+                case "probe" ->
+                    step.stream()
+                            .skip(1)
+                            .map(target -> target + "=" + probe(target))
+                            .collect(Collectors.joining("\n"));
+                case "source_address" -> "source=" + addresses.getLast().split("[ /]", -1)[1];
+                case "install_node" -> install(step.get(1));
+                case "await_daemon" -> "";
+                default -> throw new AssertionError(step);
+            };
+        }
+
+        private String inspect() {
+            return String.join(
+                    "\n",
+                    facts,
+                    "hostname=" + name,
+                    "machine=x86_64\nglibc=2.36\nsystemd=yes\npackages=deb\nfree=9000",
+                    "uplink=eth0\nengine-package=docker.io",
+                    "time=" + NOW.getEpochSecond(),
+                    "installed=" + installed,
+                    "address=" + String.join("\naddress=", addresses),
+                    Optional.ofNullable(nodes.get(name))
+                            .map(node -> "state=active\nrestarted=yes\nnode=" + name + "\nadvertised="
+                                    + node.status().address().replace(":2377", ""))
+                            .orElse(""));
+        }
+
+        private String probe(String target) {
+            boolean open = nodes.values().stream()
+                    .anyMatch(node -> node.status().address().equals(target));
+            return blocked.contains(target) ? "blocked" : open ? "open" : "closed";
+        }
+
+        private String install(String version) throws CommandException {
+            if (installationFails) {
+                throw CommandException.error(name + ": apt-get failed");
+            }
+            installed = version;
+            changes.add("install " + name);
+            afterInstallation.run();
+            return "";
+        }
+
+        @Override
+        public void upload(Path file) {
+            assertThat(file).exists();
+        }
+
+        @Override
+        public ClusterClient connect() {
+            return ClusterClient.over(InProcessChannelBuilder.forName(channel).build());
+        }
+
+        @Override
+        public void close() {}
+    }
+
+    private final class Daemon extends DaemonGrpc.DaemonImplBase {
+        private final String name;
+
+        Daemon(String name) {
+            this.name = name;
+        }
+
+        @Override
+        public void status(DaemonStatusRequest request, StreamObserver<DaemonStatusReply> to) {
+            respond(
+                    to,
+                    DaemonStatusReply.newBuilder()
+                            .setState(nodes.containsKey(name) ? "active" : "inactive")
+                            .setNodeId(name)
+                            .build());
+        }
+
+        @Override
+        public void initCluster(InitClusterRequest request, StreamObserver<InitClusterReply> to) {
+            add("init", Node.Role.MANAGER, request.getAdvertiseAddress());
+            respond(to, InitClusterReply.getDefaultInstance());
+        }
+
+        @Override
+        public void joinCluster(JoinClusterRequest request, StreamObserver<JoinClusterReply> to) {
+            add(
+                    "join",
+                    request.getToken().endsWith("MANAGER") ? Node.Role.MANAGER : Node.Role.WORKER,
+                    request.getAdvertiseAddress());
+            respond(to, JoinClusterReply.getDefaultInstance());
+        }
+
+        private void add(String action, Node.Role role, String address) {
+            changes.add(action + " " + role + " " + address);
+            nodes.put(
+                    name,
+                    NodeBuilder.node(name, 1, NOW)
+                            .with(role, NOW)
+                            .with(new Node.NodeStatus(Node.State.READY, "", address + ":2377"), NOW));
+        }
+    }
+
+    private final class Control extends ControlGrpc.ControlImplBase {
+        @Override
+        public void listNodes(ListNodesRequest request, StreamObserver<ListNodesReply> to) {
+            var reply = ListNodesReply.newBuilder().setLeader("b");
+            nodes.values().forEach(node -> reply.addNodes(NodeCodec.toMessage(node)));
+            respond(to, reply.build());
+        }
+
+        @Override
+        public void listTasks(ListTasksRequest request, StreamObserver<ListTasksReply> to) {
+            respond(to, ListTasksReply.getDefaultInstance());
+        }
+
+        @Override
+        public void joinToken(JoinTokenRequest request, StreamObserver<JoinTokenReply> to) {
+            respond(
+                    to,
+                    JoinTokenReply.newBuilder()
+                            .setToken(TOKEN + request.getRole())
+                            .build());
+        }
+
+        @Override
+        public void updateNode(UpdateNodeRequest request, StreamObserver<UpdateNodeReply> to) {
+            var label = request.getAddLabels(0);
+            nodes.computeIfPresent(
+                    request.getNode(), (_, node) -> node.with(Map.of(label.getName(), label.getValue()), NOW));
+            respond(to, UpdateNodeReply.getDefaultInstance());
+        }
+    }
+}

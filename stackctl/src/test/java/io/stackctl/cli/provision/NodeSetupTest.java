@@ -1,0 +1,163 @@
+package io.stackctl.cli.provision;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.stackctl.cli.framework.CommandException;
+import io.stackctl.cluster.Node;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class NodeSetupTest {
+    @TempDir
+    Path directory;
+
+    private FakeHosts hosts;
+
+    @BeforeEach
+    void start() throws Exception {
+        hosts = new FakeHosts(directory);
+    }
+
+    @AfterEach
+    void stop() {
+        hosts.close();
+    }
+
+    private NodeSetup setup(String device) {
+        return new NodeSetup(hosts.context, hosts.logins(), hosts.packages, hosts.approval, device);
+    }
+
+    private boolean create(String... names) throws Exception {
+        return setup("").create("prod", Logins.parse(List.of(names)));
+    }
+
+    private void assertRefused(String... messages) {
+        assertThatThrownBy(() -> create("a", "b", "c"))
+                .isInstanceOf(CommandException.class)
+                .hasMessageContainingAll(messages);
+        assertThat(hosts.changes).isEmpty();
+        assertThat(hosts.context.contexts().exists("prod")).isFalse();
+    }
+
+    @Test
+    void threeHostsBecomeManagersOnTheirPrivateNetworkAndAFourthAWorker() throws Exception {
+        create("a", "b", "c");
+        try (var cluster = hosts.context.connect()) {
+            setup("").add(cluster, Logins.parse(List.of("d")), Node.Role.WORKER);
+        }
+        assertThat(hosts.changes)
+                .hasSize(8)
+                .endsWith(
+                        "init MANAGER 10.1.0.1",
+                        "join MANAGER 10.1.0.2",
+                        "join MANAGER 10.1.0.3",
+                        "install d",
+                        "join WORKER 10.1.0.4");
+        assertThat(hosts.context.host()).hasToString("ssh://a");
+        assertThat(hosts.output.toString(StandardCharsets.UTF_8))
+                .contains("for node in 10.1.0.1 10.1.0.2 10.1.0.3 10.1.0.4;")
+                .doesNotContain(FakeHosts.TOKEN, "WARNING");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "glibc=2.17, glibc 2.28 or newer",
+        "glibc=2.31, needs nftables 1.0",
+        "nftables=0.9.8, needs nftables 1.0",
+        "systemd=, with systemd",
+        "machine=aarch64, ends in _arm64.deb",
+        "packages=rpm, ends in .x86_64.rpm",
+        "free=100, 100 MiB free",
+        "time=1000300, by 300s",
+        "listening=4789/udp, port 4789/udp is in use",
+        "swarm=active, part of a Docker swarm",
+        "state=active, already part of cluster",
+        "state=locked, swarm unlock",
+        "data=yes, does not respond",
+        "engine=19.03.1, 20.10 or newer",
+        "engine-package=, install the engine first",
+        "installed=1.10.0, is newer than",
+        "unpackaged=yes, not installed from a package",
+        "hostname=a, also named a"
+    })
+    void everyUnsuitableHostIsReportedBeforeAnythingChanges(String fact, String message) {
+        hosts.host("b").facts = fact;
+        hosts.host("c").facts = fact;
+        assertRefused("b: ", "c: ", message);
+    }
+
+    @Test
+    void aFirstHostOfAnotherClusterIsNotAdopted() {
+        hosts.host("a").facts = "state=active";
+        assertRefused("a: is already part of cluster");
+    }
+
+    @Test
+    void aBlockedPrivateNetworkIsNotReplacedByThePublicOneUnlessTheUserChoosesIt() throws Exception {
+        hosts.blocked.add("10.1.0.3:2377");
+        assertRefused("a: cannot reach 10.1.0.3:2377", "ufw allow");
+        setup("eth0").create("prod", Logins.parse(List.of("a", "b", "c")));
+        assertThat(hosts.changes).endsWith("join MANAGER 192.0.2.3");
+        assertThat(hosts.output.toString(StandardCharsets.UTF_8)).contains("WARNING: the nodes use public addresses");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "10.0.0.2/32, 10.0.0.3/32, 10.0.0.3",
+        "172.31.1.5/20, 172.31.40.5/20, 172.31.40.5",
+        "10.1.0.1/24, 192.168.0.1/24, 192.0.2.2",
+        "10.1.0.1/24, 10.1.0.1/24, 192.0.2.2"
+    })
+    void aPrivateNetworkIsUsedOnlyIfItIsShared(String first, String second, String chosen) throws Exception {
+        hosts.host("a").addresses = List.of("eth0 192.0.2.1/24", "eth1 " + first);
+        hosts.host("b").addresses = List.of("eth0 192.0.2.2/24", "eth1 " + second);
+        create("a", "b");
+        assertThat(hosts.changes).endsWith("join MANAGER " + chosen);
+    }
+
+    @Test
+    void aPackageWithAWrongOrMissingChecksumIsRefused() throws IOException {
+        Files.writeString(directory.resolve("stackctl_1.0.0_amd64.deb"), "truncated");
+        assertRefused("has the checksum");
+        Files.delete(directory.resolve("SHA256SUMS"));
+        assertRefused("no checksum for");
+    }
+
+    @Test
+    void aDryRunAndAMissingConfirmationChangeNothing() throws Exception {
+        hosts.approval.dryRun = true;
+        assertThat(create("a")).isFalse();
+        hosts.approval.dryRun = false;
+        hosts.approval.yes = false;
+        assertRefused("not confirmed");
+    }
+
+    @Test
+    void aRepeatedRunDoesOnlyWhatRemains() throws Exception {
+        hosts.host("b").installationFails = true;
+        assertThatThrownBy(() -> create("a", "b")).hasMessageContainingAll("b: apt-get failed", "same command again");
+        hosts.host("b").installationFails = false;
+        create("a", "b");
+        hosts.changes.clear();
+        create("a", "b", "c");
+        assertThat(hosts.changes).containsExactly("install c", "join MANAGER 10.1.0.3");
+        assertThatThrownBy(() -> create("d")).hasMessageContaining("context \"prod\" already exists");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-v", "a b", "tcp://a", "a:0", ""})
+    void anInvalidLoginIsRefused(String login) {
+        assertThatThrownBy(() -> create(login)).hasMessageStartingWith("invalid host");
+    }
+}
