@@ -15,10 +15,14 @@ commit_time() {
 # The version of the build. One between releases is followed by its commit's time and name, so that a later one counts as newer.
 package_version() {
   tree_version=$(sed -n 's/.*<revision>\(.*\)<\/revision>.*/\1/p' pom.xml)
-  case $tree_version in
-    *-SNAPSHOT) echo "${tree_version%-SNAPSHOT}~$(date -u -d "@$(commit_time)" +%Y%m%d%H%M%S).$(git rev-parse HEAD | cut -c 1-12)" ;;
-    *) echo "$tree_version" ;;
-  esac
+  tree_build=$(date -u -d "@$(commit_time)" +%Y%m%d%H%M%S).$(git rev-parse HEAD | cut -c 1-12)
+  if [ -n "$(git tag --points-at HEAD --list "v$tree_version")" ]; then
+    echo "$tree_version"
+  elif [ -n "$(git tag --merged HEAD --list "v$tree_version")" ]; then
+    echo "$tree_version+$tree_build"
+  else
+    echo "$tree_version~$tree_build"
+  fi
 }
 
 package_architecture() {
