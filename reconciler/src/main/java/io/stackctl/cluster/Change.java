@@ -59,6 +59,14 @@ public sealed interface Change {
 
     record RemoveWebhook(String name) implements Change {}
 
+    record PutBackupRepository(BackupRepository repository) implements Change {}
+
+    record RemoveBackupRepository(String name) implements Change {}
+
+    record PutBackupStatus(BackupStatus status) implements Change {}
+
+    record RemoveBackupStatus(String key) implements Change {}
+
     record PutVolume(LocalVolume volume) implements Change {}
 
     record RemoveVolume(String name) implements Change {}

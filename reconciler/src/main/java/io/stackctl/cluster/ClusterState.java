@@ -17,6 +17,8 @@ import java.util.stream.Stream;
  * @param volumes where node-local volumes are, by name
  * @param images the images that clients have uploaded, by {@link StoredImage#key}
  * @param webhooks the receivers of notifications, by name
+ * @param backupRepositories by name
+ * @param backupStatuses by {@link BackupStatus#key}
  */
 public record ClusterState(
         Revision revision,
@@ -36,7 +38,9 @@ public record ClusterState(
         Table<Workload, Quarantine> quarantines,
         Table<String, LocalVolume> volumes,
         Table<String, StoredImage> images,
-        Table<String, Webhook> webhooks) {
+        Table<String, Webhook> webhooks,
+        Table<String, BackupRepository> backupRepositories,
+        Table<String, BackupStatus> backupStatuses) {
 
     public ClusterState {
         networks = networks.indexed(NetworkIndex.NETWORKS);
@@ -44,7 +48,7 @@ public record ClusterState(
         configs = configs.indexed(ContentIndex.CONFIGS);
     }
 
-    /** A state without webhooks. */
+    /** A state without webhooks and backups. */
     public ClusterState(
             Revision revision,
             Instant at,
@@ -81,6 +85,8 @@ public record ClusterState(
                 quarantines,
                 volumes,
                 images,
+                Table.empty(),
+                Table.empty(),
                 Table.empty());
     }
 
@@ -196,6 +202,13 @@ public record ClusterState(
             case Change.RemoveImage(var key) -> copy(copy -> copy.images = images.without(key));
             case Change.PutWebhook(var webhook) -> copy(copy -> copy.webhooks = webhooks.with(webhook.name(), webhook));
             case Change.RemoveWebhook(var name) -> copy(copy -> copy.webhooks = webhooks.without(name));
+            case Change.PutBackupRepository(var repository) ->
+                copy(copy -> copy.backupRepositories = backupRepositories.with(repository.name(), repository));
+            case Change.RemoveBackupRepository(var name) ->
+                copy(copy -> copy.backupRepositories = backupRepositories.without(name));
+            case Change.PutBackupStatus(var status) ->
+                copy(copy -> copy.backupStatuses = backupStatuses.with(status.key(), status));
+            case Change.RemoveBackupStatus(var key) -> copy(copy -> copy.backupStatuses = backupStatuses.without(key));
             case Change.NoteUse _ -> this;
         };
     }
@@ -220,6 +233,8 @@ public record ClusterState(
                         volumes.values().map(Change.PutVolume::new),
                         images.values().map(Change.PutImage::new),
                         webhooks.values().map(Change.PutWebhook::new),
+                        backupRepositories.values().map(Change.PutBackupRepository::new),
+                        backupStatuses.values().map(Change.PutBackupStatus::new),
                         requests.keys()
                                 .map(key -> new Change.PutAnswer(
                                         key, requests.get(key).orElseThrow())))
@@ -336,6 +351,8 @@ public record ClusterState(
         Table<String, LocalVolume> volumes = volumes();
         Table<String, StoredImage> images = images();
         Table<String, Webhook> webhooks = webhooks();
+        Table<String, BackupRepository> backupRepositories = backupRepositories();
+        Table<String, BackupStatus> backupStatuses = backupStatuses();
 
         ClusterState build() {
             return new ClusterState(
@@ -356,7 +373,9 @@ public record ClusterState(
                     quarantines,
                     volumes,
                     images,
-                    webhooks);
+                    webhooks,
+                    backupRepositories,
+                    backupStatuses);
         }
     }
 }

@@ -20,13 +20,15 @@ import java.util.TreeSet;
  * @param transfer present while a move or an import keeps tasks away from the volume
  * @param owner the stack that last declared the volume as its own, or the empty string if it was last declared
  *     external; absent if no declaration is recorded
+ * @param restores the copies that are to be replaced from a backup, at most one for each
  */
 public record LocalVolume(
         String name,
         SortedMap<NodeId, Copy> copies,
         Table<Claim, NodeId> claims,
         Optional<Transfer> transfer,
-        Optional<String> owner) {
+        Optional<String> owner,
+        List<Restore> restores) {
     /** The state of the volume on one node. */
     public enum Copy {
         /** Tasks are placed with it. */
@@ -61,14 +63,43 @@ public record LocalVolume(
         }
     }
 
+    /**
+     * An unfinished restore. Unlike a transfer it never expires, because the data on disk may be missing, or of another
+     * time than that of the service's other volumes.
+     *
+     * @param snapshot restic's ID; empty if the copy is lost and has no backup
+     * @param directory the volume's name in the snapshot
+     * @param from the node of the copy that is replaced, which may have left the cluster
+     * @param to the node that receives the data; empty until one is chosen
+     * @param minimumNodes how many nodes must be ready before one is chosen
+     * @param error why the last attempt failed; empty before that
+     */
+    public record Restore(
+            String repository,
+            String snapshot,
+            String directory,
+            NodeId from,
+            Optional<NodeId> to,
+            int minimumNodes,
+            String error) {
+        public Restore on(NodeId node) {
+            return new Restore(repository, snapshot, directory, from, Optional.of(node), minimumNodes, error);
+        }
+
+        public Restore withError(String other) {
+            return new Restore(repository, snapshot, directory, from, to, minimumNodes, other);
+        }
+    }
+
     public LocalVolume {
+        restores = List.copyOf(restores);
         copies = Immutable.sorted((Map<NodeId, Copy>) copies);
     }
 
     /** Creates a record without a declaration. */
     public LocalVolume(
             String name, SortedMap<NodeId, Copy> copies, Table<Claim, NodeId> claims, Optional<Transfer> transfer) {
-        this(name, copies, claims, transfer, Optional.empty());
+        this(name, copies, claims, transfer, Optional.empty(), List.of());
     }
 
     /** A volume that is on no node yet. */
@@ -100,23 +131,36 @@ public record LocalVolume(
         }
         var changed = new TreeMap<>(copies);
         changed.put(node, copy);
-        return new LocalVolume(name, changed, claims, transfer, owner);
+        return new LocalVolume(name, changed, claims, transfer, owner, restores);
     }
 
     public LocalVolume with(Claim claim, NodeId node) {
-        return new LocalVolume(name, copies, claims.with(claim, node), transfer, owner);
+        return new LocalVolume(name, copies, claims.with(claim, node), transfer, owner, restores);
     }
 
     public LocalVolume with(Optional<Transfer> other) {
-        return new LocalVolume(name, copies, claims, other, owner);
+        return new LocalVolume(name, copies, claims, other, owner, restores);
     }
 
     public LocalVolume ownedBy(String stack) {
-        return new LocalVolume(name, copies, claims, transfer, Optional.of(stack));
+        return new LocalVolume(name, copies, claims, transfer, Optional.of(stack), restores);
+    }
+
+    public LocalVolume withRestores(List<Restore> others) {
+        return new LocalVolume(name, copies, claims, transfer, owner, others);
+    }
+
+    /** Whether the restore keeps tasks from mounting the volume on the node. */
+    public boolean blocks(Restore restore, NodeId node) {
+        return restore.from().equals(node) || restore.to().map(node::equals).orElseGet(() -> !isOn(node));
+    }
+
+    public boolean awaitsRestore(NodeId node) {
+        return restores.stream().anyMatch(restore -> blocks(restore, node));
     }
 
     public LocalVolume without(Claim claim) {
-        return new LocalVolume(name, copies, claims.without(claim), transfer, owner);
+        return new LocalVolume(name, copies, claims.without(claim), transfer, owner, restores);
     }
 
     /** Without the node's copy and the claims on it. */
@@ -127,7 +171,7 @@ public record LocalVolume(
         for (var claim : claimsOn(node)) {
             kept = kept.without(claim);
         }
-        return new LocalVolume(name, remaining, kept, transfer, owner);
+        return new LocalVolume(name, remaining, kept, transfer, owner, restores);
     }
 
     /** With the node's copy retired, and without the claims on it. */

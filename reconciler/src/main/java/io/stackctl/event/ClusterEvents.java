@@ -114,6 +114,10 @@ public final class ClusterEvents {
                     Change.RemoveImage _,
                     Change.PutWebhook _,
                     Change.RemoveWebhook _,
+                    Change.PutBackupRepository _,
+                    Change.RemoveBackupRepository _,
+                    Change.PutBackupStatus _,
+                    Change.RemoveBackupStatus _,
                     Change.PutAnswer _,
                     Change.RemoveAnswers _ -> {
                 // These changes are covered by other events or are of no interest to users.

@@ -97,6 +97,10 @@ final class Edits {
                     Change.RemoveImage _,
                     Change.PutWebhook _,
                     Change.RemoveWebhook _,
+                    Change.PutBackupRepository _,
+                    Change.RemoveBackupRepository _,
+                    Change.PutBackupStatus _,
+                    Change.RemoveBackupStatus _,
                     Change.NoteUse _ ->
                 throw new IllegalArgumentException("the reconciler must not make this change: " + change);
         }

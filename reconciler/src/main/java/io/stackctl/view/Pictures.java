@@ -153,6 +153,10 @@ public record Pictures(
                         Change.RemoveImage _,
                         Change.PutWebhook _,
                         Change.RemoveWebhook _,
+                        Change.PutBackupRepository _,
+                        Change.RemoveBackupRepository _,
+                        Change.PutBackupStatus _,
+                        Change.RemoveBackupStatus _,
                         Change.RemoveAnswers _,
                         Change.NoteUse _ -> {}
             }

@@ -49,6 +49,7 @@ class DirectionTest {
                         "io.stackctl.node.engineapi.calls..",
                         "io.stackctl.node.image..",
                         "io.stackctl.node.volume..",
+                        "io.stackctl.node.backup..",
                         "io.stackctl.node.member..",
                         "io.stackctl.node.io..",
                         "io.stackctl.node.store..",

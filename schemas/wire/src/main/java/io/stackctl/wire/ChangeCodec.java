@@ -78,6 +78,11 @@ public final class ChangeCodec {
             case Change.RemoveImage(var key) -> message.setRemoveImage(key);
             case Change.PutWebhook(var webhook) -> message.setPutWebhook(WebhookCodec.toMessage(webhook));
             case Change.RemoveWebhook(var name) -> message.setRemoveWebhook(name);
+            case Change.PutBackupRepository(var repository) ->
+                message.setPutBackupRepository(BackupCodec.toMessage(repository));
+            case Change.RemoveBackupRepository(var name) -> message.setRemoveBackupRepository(name);
+            case Change.PutBackupStatus(var status) -> message.setPutBackupStatus(BackupCodec.toMessage(status));
+            case Change.RemoveBackupStatus(var key) -> message.setRemoveBackupStatus(key);
             case Change.RemoveAnswers(var through) -> message.setRemoveRequestResults(through.value());
             case Change.NoteUse(var task, var use, var user) ->
                 message.setNoteUse(NoteUseMessage.newBuilder()
@@ -132,6 +137,11 @@ public final class ChangeCodec {
             case REMOVE_IMAGE -> new Change.RemoveImage(message.getRemoveImage());
             case PUT_WEBHOOK -> new Change.PutWebhook(WebhookCodec.read(message.getPutWebhook()));
             case REMOVE_WEBHOOK -> new Change.RemoveWebhook(message.getRemoveWebhook());
+            case PUT_BACKUP_REPOSITORY ->
+                new Change.PutBackupRepository(BackupCodec.read(message.getPutBackupRepository()));
+            case REMOVE_BACKUP_REPOSITORY -> new Change.RemoveBackupRepository(message.getRemoveBackupRepository());
+            case PUT_BACKUP_STATUS -> new Change.PutBackupStatus(BackupCodec.read(message.getPutBackupStatus()));
+            case REMOVE_BACKUP_STATUS -> new Change.RemoveBackupStatus(message.getRemoveBackupStatus());
             case REMOVE_REQUEST_RESULTS -> new Change.RemoveAnswers(new Revision(message.getRemoveRequestResults()));
             case NOTE_USE ->
                 new Change.NoteUse(

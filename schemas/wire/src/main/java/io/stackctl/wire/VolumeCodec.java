@@ -25,6 +25,7 @@ public final class VolumeCodec {
                         .setNode(node.value())));
         volume.transfer().map(VolumeCodec::toMessage).ifPresent(message::setTransfer);
         volume.owner().ifPresent(message::setOwner);
+        volume.restores().forEach(restore -> message.addRestores(BackupCodec.toMessage(restore)));
         return message.build();
     }
 
@@ -61,7 +62,8 @@ public final class VolumeCodec {
                         message.getCopiesList(), copy -> new NodeId(copy.getNode()), copy -> read(copy.getState())),
                 claims,
                 Decoding.when(message.hasTransfer(), message.getTransfer(), VolumeCodec::read),
-                Decoding.when(message.hasOwner(), message.getOwner(), owner -> owner));
+                Decoding.when(message.hasOwner(), message.getOwner(), owner -> owner),
+                Decoding.each(message.getRestoresList(), BackupCodec::restore));
     }
 
     private static LocalVolume.Copy read(VolumeCopyStateMessage state) throws DecodeException {

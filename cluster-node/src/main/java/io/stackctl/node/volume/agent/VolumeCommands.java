@@ -94,7 +94,8 @@ public final class VolumeCommands {
                 case WRITE -> exclusively(command.getWrite().getName(), () -> access.write(command.getWrite()));
                 case REMOVE -> exclusively(command.getRemove(), () -> access.remove(command.getRemove()));
                 case ACCEPT -> exclusively(command.getAccept(), () -> used.accept(command.getAccept()));
-                case KIND_NOT_SET -> throw new IOException("the daemon is too old for this operation; upgrade it");
+                case BACKUP, DUMP, RESTORE, KIND_NOT_SET ->
+                    throw new IOException("the daemon is too old for this operation; upgrade it");
             }
             return ExecOutput.newBuilder().setExitCode(0).build();
         } catch (RuntimeFailure | IOException failure) {

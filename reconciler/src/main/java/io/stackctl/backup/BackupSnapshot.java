@@ -1,0 +1,153 @@
+package io.stackctl.backup;
+
+import io.stackctl.cluster.BackupStatus.Kind;
+import io.stackctl.cluster.BackupStatus.Subject;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * A restic snapshot that stackctl took. Its {@code KEY=VALUE} tags describe it completely, so a repository is enough for
+ * a restore. The tags are a stored format.
+ *
+ * @param time the instant that the data shows
+ * @param subjects a dump, the cluster state, or volumes that were saved at the same instant
+ */
+public record BackupSnapshot(String repository, String id, Instant time, List<Subject> subjects, List<String> tags) {
+    /** The tag that every snapshot has, with the version of the tags. */
+    public static final String MARKER = "stackctl=1";
+
+    /** The keys of the tags that the writer adds: an ISO 8601 instant, bytes, and milliseconds. */
+    public static final String TIME = "time";
+
+    public static final String SIZE = "size";
+    public static final String PAUSE = "pause";
+
+    /** The tag of files that were saved while they changed. */
+    public static final String LIVE = "consistency=live";
+
+    public static final Comparator<BackupSnapshot> OLDEST_FIRST =
+            Comparator.comparing(BackupSnapshot::time).thenComparing(BackupSnapshot::id);
+
+    static final String MANUAL = "trigger=manual";
+    private static final Pattern ID = Pattern.compile("[0-9a-f]{64}");
+    private static final Pattern SUBJECT =
+            Pattern.compile("(volume|dump)/([a-zA-Z0-9][\\w.-]{0,254})/([\\w.-]{0,300})");
+
+    public BackupSnapshot {
+        subjects = List.copyOf(subjects);
+        tags = List.copyOf(tags);
+    }
+
+    /** Returns empty for a snapshot of another program or version. Any writer can set tags, so they are validated. */
+    public static Optional<BackupSnapshot> read(String repository, String id, List<String> tags) {
+        var subjects =
+                values(tags, "subject").flatMap(key -> subject(key).stream()).toList();
+        if (!tags.contains(MARKER)
+                || !ID.matcher(id).matches()
+                || subjects.stream().map(Subject::kind).distinct().count() != 1) {
+            return Optional.empty();
+        }
+        try {
+            return values(tags, TIME)
+                    .filter(time -> time.matches("[0-9]{4}-.*"))
+                    .findFirst()
+                    .map(time -> new BackupSnapshot(repository, id, Instant.parse(time), subjects, tags));
+        } catch (DateTimeException _) {
+            return Optional.empty();
+        }
+    }
+
+    private static Optional<Subject> subject(String key) {
+        var match = SUBJECT.matcher(key);
+        return match.matches()
+                ? Optional.of(new Subject(
+                        match.group(1).equals("dump") ? Kind.DUMP : Kind.VOLUME, match.group(2), match.group(3)))
+                : Optional.of(Subject.of(Kind.CLUSTER))
+                        .filter(cluster -> cluster.key().equals(key));
+    }
+
+    /** Restic splits tags at commas and trims them. */
+    public static String tag(String key, Object value) {
+        return key + "=" + value.toString().replaceAll("[,\\s\\p{Cntrl}]", "?");
+    }
+
+    public Kind kind() {
+        return subjects.getFirst().kind();
+    }
+
+    public String shortId() {
+        return id.substring(0, 8);
+    }
+
+    /** The ID that the snapshots of one {@code backup now} share. */
+    public String backup() {
+        return value("backup");
+    }
+
+    public String cluster() {
+        return value("cluster");
+    }
+
+    /** The host name of the node that had the data. */
+    public String node() {
+        return value("node");
+    }
+
+    public String nodeId() {
+        return value("node-id");
+    }
+
+    /** The stacks of its services. The empty name stands for a standalone service, and for the cluster. */
+    public List<String> stacks() {
+        return values(tags, "stack").toList();
+    }
+
+    /** The services that mounted the volumes, or the one that made the dump. */
+    public List<String> services() {
+        return values(tags, "service").toList();
+    }
+
+    public boolean manual() {
+        return tags.contains(MANUAL);
+    }
+
+    public boolean live() {
+        return tags.contains(LIVE);
+    }
+
+    /** The size of the data before compression and deduplication. */
+    public long size() {
+        return number(SIZE);
+    }
+
+    public Duration pause() {
+        return Duration.ofMillis(number(PAUSE));
+    }
+
+    /** The name of the subject's file or directory in the root of a snapshot. */
+    public static String path(Subject subject) {
+        return switch (subject.kind()) {
+            case VOLUME -> subject.name();
+            case DUMP -> subject.name() + ".dump";
+            case CLUSTER, PRUNE -> "cluster.backup";
+        };
+    }
+
+    private long number(String key) {
+        return value(key).matches("[0-9]{1,18}") ? Long.parseLong(value(key)) : 0;
+    }
+
+    private String value(String key) {
+        return values(tags, key).findFirst().orElse("");
+    }
+
+    private static Stream<String> values(List<String> tags, String key) {
+        return tags.stream().filter(tag -> tag.startsWith(key + "=")).map(tag -> tag.substring(key.length() + 1));
+    }
+}

@@ -1,0 +1,38 @@
+package io.stackctl.cluster;
+
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * A restic repository that the cluster uses for backups.
+ *
+ * @param id restic's ID of the repository
+ * @param location for display, without credentials
+ * @param sealedAccess the location, the credentials and the passwords, encrypted with the cluster's key
+ * @param defaultPolicy for the volumes that have no policy of their own, in the text form of a service label
+ */
+public record BackupRepository(
+        String name, String id, String location, Bytes sealedAccess, Mode mode, Optional<String> defaultPolicy) {
+    /** The first log format that stores backups. The daemons that read it can also take them. */
+    public static final int FORMAT = 8;
+
+    /** What the cluster may do with the repository. */
+    public enum Mode {
+        READ_WRITE,
+        /** Old backups are not deleted. */
+        APPEND_ONLY,
+        READ_ONLY;
+
+        public String text() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+    }
+
+    public BackupRepository with(Mode other) {
+        return new BackupRepository(name, id, location, sealedAccess, other, defaultPolicy);
+    }
+
+    public BackupRepository withDefaultPolicy(Optional<String> other) {
+        return new BackupRepository(name, id, location, sealedAccess, mode, other);
+    }
+}

@@ -1,0 +1,88 @@
+package io.stackctl.cluster;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * The schedule and the last result of one subject's backups. The backups themselves are listed only in the repository.
+ *
+ * @param repository empty if the subject has a schedule but the cluster has no repository for it
+ * @param stack empty if the subject belongs to none
+ * @param schedule what {@code due} was computed from; empty if the subject is backed up only on request
+ * @param due when the next backup should begin, by the wall clock; it stays until a backup succeeds
+ * @param lastSuccess when the last good backup began
+ */
+public record BackupStatus(
+        String repository,
+        Subject subject,
+        String stack,
+        String schedule,
+        Optional<Instant> due,
+        Optional<Instant> lastSuccess,
+        Optional<Failure> failure) {
+    /** How long after it was due a backup may complete before it is a problem. */
+    public static final Duration GRACE = Duration.ofHours(1);
+
+    /** The kinds of scheduled work. */
+    public enum Kind {
+        VOLUME,
+        DUMP,
+        /** The cluster state and the stored images. */
+        CLUSTER,
+        /** The deletion of old backups. */
+        PRUNE;
+
+        public String text() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /**
+     * What is backed up.
+     *
+     * @param name of the volume, or of the service that makes the dump; otherwise empty
+     * @param copy which of a volume's copies: {@code SERVICE.SLOT} of a replica that uses it, or else its node's ID
+     */
+    public record Subject(Kind kind, String name, String copy) {
+        public static Subject of(Kind kind) {
+            return new Subject(kind, "", "");
+        }
+
+        public String key() {
+            return kind.text() + "/" + name + "/" + copy;
+        }
+
+        /** The work, as the subject of a sentence. */
+        public String text() {
+            return switch (kind) {
+                case VOLUME -> "the backup of volume " + name;
+                case DUMP -> "the dump of service " + name;
+                case CLUSTER -> "the backup of the cluster state";
+                case PRUNE -> "the deletion of old backups";
+            };
+        }
+    }
+
+    /** The last of {@code count} consecutive failures. */
+    public record Failure(Instant at, int count, String error) {}
+
+    public static String key(String repository, Subject subject) {
+        return repository + "/" + subject.key();
+    }
+
+    /** Its key in {@link ClusterState#backupStatuses}. */
+    public String key() {
+        return key(repository, subject);
+    }
+
+    /** Describes a backup that has failed or is overdue. */
+    public Optional<String> problem(Instant now) {
+        var work = subject.text() + (repository.isEmpty() ? "" : " in repository " + repository);
+        return failure.map(last -> work + " failed: " + last.error())
+                .or(() -> due.filter(at -> now.isAfter(at.plus(GRACE)))
+                        .map(at -> work + " is overdue since " + at.truncatedTo(ChronoUnit.SECONDS)));
+    }
+}
