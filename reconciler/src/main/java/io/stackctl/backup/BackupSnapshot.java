@@ -2,6 +2,7 @@ package io.stackctl.backup;
 
 import io.stackctl.cluster.BackupStatus.Kind;
 import io.stackctl.cluster.BackupStatus.Subject;
+import io.stackctl.cluster.ClusterState;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -113,6 +114,17 @@ public record BackupSnapshot(String repository, String id, Instant time, List<Su
         return values(tags, "service").toList();
     }
 
+    public boolean isFrom(ClusterState state) {
+        return state.settings().id().map(Object::toString).orElse("").equals(cluster());
+    }
+
+    /** Whether the name is that of one of its stacks, services or volumes. */
+    public boolean matches(String target) {
+        return stacks().contains(target)
+                || services().contains(target)
+                || subjects.stream().anyMatch(subject -> subject.name().equals(target));
+    }
+
     public boolean manual() {
         return tags.contains(MANUAL);
     }
@@ -135,7 +147,7 @@ public record BackupSnapshot(String repository, String id, Instant time, List<Su
         return switch (subject.kind()) {
             case VOLUME -> subject.name();
             case DUMP -> subject.name() + ".dump";
-            case CLUSTER, PRUNE -> "cluster.backup";
+            case CLUSTER, PRUNE -> "cluster-state.backup";
         };
     }
 

@@ -69,6 +69,8 @@ public record LocalVolume(
      *
      * @param snapshot restic's ID; empty if the copy is lost and has no backup
      * @param directory the volume's name in the snapshot
+     * @param copy as in {@link BackupStatus.Subject}
+     * @param hostname of the node on which the backup was taken
      * @param from the node of the copy that is replaced, which may have left the cluster
      * @param to the node that receives the data; empty until one is chosen
      * @param minimumNodes how many nodes must be ready before one is chosen
@@ -78,16 +80,19 @@ public record LocalVolume(
             String repository,
             String snapshot,
             String directory,
+            String copy,
+            String hostname,
             NodeId from,
             Optional<NodeId> to,
             int minimumNodes,
             String error) {
         public Restore on(NodeId node) {
-            return new Restore(repository, snapshot, directory, from, Optional.of(node), minimumNodes, error);
+            return new Restore(
+                    repository, snapshot, directory, copy, hostname, from, Optional.of(node), minimumNodes, error);
         }
 
         public Restore withError(String other) {
-            return new Restore(repository, snapshot, directory, from, to, minimumNodes, other);
+            return new Restore(repository, snapshot, directory, copy, hostname, from, to, minimumNodes, other);
         }
     }
 
@@ -177,5 +182,10 @@ public record LocalVolume(
     /** With the node's copy retired, and without the claims on it. */
     public LocalVolume retiredOn(NodeId node) {
         return without(node).with(node, Copy.RETIRED);
+    }
+
+    /** Whether a transfer or a restore is in progress. */
+    public boolean busy() {
+        return transfer.isPresent() || !restores.isEmpty();
     }
 }

@@ -62,6 +62,11 @@ public final class VisibleState {
                 .filter(image -> image.stack().isEmpty() || grant.covers(image.stack()))
                 .map(Change.PutImage::new)
                 .forEach(shown::add);
+        state.backupStatuses()
+                .values()
+                .filter(status -> !status.subject().name().isEmpty() && grant.covers(status.stack()))
+                .map(Change.PutBackupStatus::new)
+                .forEach(shown::add);
         return ClusterState.EMPTY.with(shown).restoredAs(state.revision(), state.at());
     }
 }

@@ -1,5 +1,6 @@
 package io.stackctl.problem;
 
+import io.stackctl.cluster.BackupStatus;
 import io.stackctl.cluster.ClusterProblem;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
@@ -30,6 +31,7 @@ public final class Problems {
         state.nodes().forEach(found::addNode);
         DeployProblems.find(state, found);
         TaskProblems.find(state, now, found);
+        state.backupStatuses().forEach(status -> found.addBackup(status, now));
         return found;
     }
 
@@ -41,6 +43,18 @@ public final class Problems {
     /** Whether a problem that has begun is over. */
     public boolean ended(ClusterProblem problem) {
         return !unresolved.contains(problem.key());
+    }
+
+    private void addBackup(BackupStatus status, Instant now) {
+        var name = status.subject().name();
+        status.problem(now)
+                .ifPresent(problem -> add(
+                        "backup",
+                        status.key(),
+                        0,
+                        name.isEmpty() ? status.repository() : name,
+                        status.stack(),
+                        problem));
     }
 
     private void addNode(Node node) {

@@ -6,7 +6,7 @@ import io.stackctl.cluster.Task;
 import io.stackctl.volume.VolumeMount;
 import java.util.Optional;
 
-/** Stops the tasks of volumes that are being moved or imported, and ends transfers that are no longer renewed. */
+/** Stops the tasks of volumes that are being moved, imported or restored, and ends transfers that are no longer renewed. */
 final class VolumeTransfers implements Stage {
     @Override
     public void run(Draft draft) {
@@ -40,8 +40,11 @@ final class VolumeTransfers implements Stage {
         return task.node().isPresent()
                 && VolumeMount.any(spec)
                 && VolumeMount.of(spec, task.slot()).stream()
-                        .flatMap(mount ->
-                                draft.state().volumes().get(mount.name()).flatMap(LocalVolume::transfer).stream())
-                        .anyMatch(transfer -> transfer.involves(task.node().get()));
+                        .flatMap(mount -> draft.state().volumes().get(mount.name()).stream())
+                        .anyMatch(volume -> volume.awaitsRestore(task.node().get())
+                                || volume.transfer()
+                                        .filter(transfer ->
+                                                transfer.involves(task.node().get()))
+                                        .isPresent());
     }
 }

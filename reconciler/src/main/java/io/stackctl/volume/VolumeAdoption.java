@@ -92,8 +92,7 @@ public record VolumeAdoption(List<Change> changes, List<String> notes, List<Stri
         uses.keySet()
                 .removeIf(name -> state.volumes()
                                 .get(name)
-                                .filter(known -> !known.nodes().isEmpty()
-                                        || known.transfer().isPresent())
+                                .filter(known -> !known.nodes().isEmpty() || known.busy())
                                 .isPresent()
                         || index.isShared(name));
         if (!uses.isEmpty()) {

@@ -132,7 +132,7 @@ public final class VolumeOperations {
         }
         var changes = new ArrayList<Change>();
         for (var volume : volumes) {
-            if (volume.transfer().isPresent()) {
+            if (volume.busy()) {
                 return busy(state, volume);
             }
             var once = tasks(state, volume.name(), transfer::involves)
@@ -239,7 +239,7 @@ public final class VolumeOperations {
         if (volume.isEmpty()) {
             return refused("volume " + name + " is not on node " + VolumeReasons.name(state, node));
         }
-        if (volume.get().transfer().isPresent()) {
+        if (volume.get().busy()) {
             return busy(state, volume.get());
         }
         if (state.nodes().get(node).filter(Node::keepsTasks).isPresent()
@@ -253,7 +253,7 @@ public final class VolumeOperations {
     /** Why the node's copy must not be deleted; empty if it may be. */
     public static Optional<String> inUse(ClusterState state, String name, NodeId node) {
         var volume = state.volumes().get(name);
-        if (volume.flatMap(LocalVolume::transfer).isPresent()) {
+        if (volume.filter(LocalVolume::busy).isPresent()) {
             return Optional.of(busy(state, volume.get()).reason());
         }
         boolean old = volume.filter(known -> known.copies().containsKey(node) && !known.isOn(node))
@@ -298,7 +298,8 @@ public final class VolumeOperations {
                         .anyMatch(mount -> mount.name().equals(name)));
     }
 
-    private static boolean lost(ClusterState state, Task task) {
+    /** Whether the task is on a node that is down or was removed. */
+    public static boolean lost(ClusterState state, Task task) {
         return task.node()
                 .flatMap(state.nodes()::get)
                 .filter(node -> node.status().state() != Node.State.DOWN)
@@ -306,6 +307,10 @@ public final class VolumeOperations {
     }
 
     private static Outcome.Refused busy(ClusterState state, LocalVolume volume) {
+        if (volume.transfer().isEmpty()) {
+            return refused(
+                    VolumeReasons.restoring(volume.name(), volume.restores().getFirst()));
+        }
         return refused(VolumeReasons.transferred(
                                 state, volume.name(), volume.transfer().orElseThrow())
                         .substring(Task.VOLUME_WAIT.length())

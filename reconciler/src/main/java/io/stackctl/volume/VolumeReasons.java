@@ -1,5 +1,6 @@
 package io.stackctl.volume;
 
+import io.stackctl.cluster.BackupStatus;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.LocalVolume;
@@ -34,11 +35,11 @@ public final class VolumeReasons {
         }
         var found = state.nodes().get(id);
         if (found.isEmpty()) {
-            return head + ", which was removed from the cluster; " + removed(volume);
+            return head + ", which was removed from the cluster; " + orRestore(state, volume) + removed(volume);
         }
         var node = found.get();
         if (node.status().state() != Node.State.READY) {
-            return head + ", which is down; bring the node back, or " + lost(volume);
+            return head + ", which is down; bring the node back, or " + orRestore(state, volume) + lost(volume);
         }
         return switch (node.availability()) {
             case ACTIVE -> head + " (" + rejection + "); " + move(volume);
@@ -102,6 +103,29 @@ public final class VolumeReasons {
                         .map(from -> "moved from node " + name(state, from))
                         .orElse("imported")
                 + " to node " + name(state, transfer.to());
+    }
+
+    public static String restoring(String volume, LocalVolume.Restore restore) {
+        var cancel = "`stackctl backup restore --cancel " + volume + "`";
+        if (restore.snapshot().isEmpty()) {
+            return "volume " + volume + " was on node " + restore.hostname()
+                    + " and has no backup; give the data up with " + cancel;
+        }
+        return "volume " + volume + " is being restored from a backup"
+                + (restore.error().isEmpty()
+                        ? ""
+                        : ", but " + restore.error() + "; the restore is retried until you run " + cancel);
+    }
+
+    /** Suggests a restore if the volume has a backup. */
+    private static String orRestore(ClusterState state, String volume) {
+        return state.backupStatuses()
+                        .values()
+                        .anyMatch(status -> status.subject().kind() == BackupStatus.Kind.VOLUME
+                                && status.subject().name().equals(volume)
+                                && status.lastSuccess().isPresent())
+                ? "run `stackctl backup restore " + volume + "`, or "
+                : "";
     }
 
     static String tooMany(String volume) {

@@ -20,6 +20,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.function.Predicate;
 
 /**
  * Places tasks that mount node-local volumes or must share a node with other services. It places one at a time, because
@@ -180,24 +181,30 @@ public final class VolumeScheduler {
         };
     }
 
-    /** A transfer stops only the tasks that could be placed on its source or target. */
+    /** A transfer or a restore stops only the tasks that could be placed on its source or target. */
     private static Optional<String> transfer(
             ClusterState state, ServiceSpec spec, Slot slot, VolumeAffinity.Nodes allowed) {
         for (var mount : VolumeMount.of(spec, slot)) {
-            var transfer = state.volumes().get(mount.name()).flatMap(LocalVolume::transfer);
-            if (transfer.isPresent() && mayUse(transfer.get(), slot, allowed)) {
+            var volume = state.volumes().get(mount.name()).orElseGet(() -> LocalVolume.named(mount.name()));
+            for (var restore : volume.restores()) {
+                if (mayUse(node -> volume.blocks(restore, node), slot, allowed)) {
+                    return Optional.of(Task.VOLUME_WAIT + VolumeReasons.restoring(mount.name(), restore));
+                }
+            }
+            var transfer = volume.transfer();
+            if (transfer.isPresent() && mayUse(transfer.get()::involves, slot, allowed)) {
                 return Optional.of(VolumeReasons.transferred(state, mount.name(), transfer.get()));
             }
         }
         return Optional.empty();
     }
 
-    private static boolean mayUse(LocalVolume.Transfer transfer, Slot slot, VolumeAffinity.Nodes allowed) {
+    private static boolean mayUse(Predicate<NodeId> involved, Slot slot, VolumeAffinity.Nodes allowed) {
         if (slot instanceof Slot.OnNode(var node)) {
-            return transfer.involves(node);
+            return involved.test(node);
         }
         return !(allowed instanceof VolumeAffinity.Nodes.Only(var nodes, var _))
-                || nodes.stream().anyMatch(transfer::involves);
+                || nodes.stream().anyMatch(involved);
     }
 
     private Optional<String> tooMany(ClusterState state, ServiceSpec spec, Slot slot) {

@@ -84,6 +84,16 @@ final class DataStays implements Invariant {
         disk(volume).put(from, ++dataSets);
     }
 
+    /** A backup of that data set was swapped in. It must be the replica's own, unless the operator has given data up. */
+    void restored(String volume, NodeId from, NodeId to, int dataSet) {
+        preexisting.remove(volume);
+        if (wasGivenUp(volume)) {
+            used(volume).clear();
+        }
+        disk(volume).put(from, ++dataSets);
+        disk(volume).put(to, dataSet);
+    }
+
     @Override
     public void committed(World world, List<Change> changes) {
         for (var change : changes) {

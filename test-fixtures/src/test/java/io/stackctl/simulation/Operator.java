@@ -40,6 +40,7 @@ final class Operator {
     private final DockerCalls docker;
     private final VolumeCommands volumes;
     final DataLedger ledger;
+    final BackupCommands backups;
     private final OneWriter writers = new OneWriter();
     private final ProjectOrderKept order = new ProjectOrderKept();
     private final Map<String, StackModel> models = new TreeMap<>();
@@ -52,7 +53,8 @@ final class Operator {
         docker = new DockerCalls(world, handlers);
         volumes = new VolumeCommands(world);
         ledger = new DataLedger(volumes.model);
-        world.invariants.addAll(List.of(ledger, writers, order));
+        backups = new BackupCommands(world, volumes.model);
+        world.invariants.addAll(List.of(ledger, backups, writers, order));
         for (var stack : OperatorScript.STACKS) {
             var model = new StackModel(world, stack);
             models.put(stack, model);
@@ -109,6 +111,8 @@ final class Operator {
                 handlers.query(new RebalanceServices(handlers.id(), List.of(), false))
                         .isPresent();
             case OperatorCommand.MoveVolume move -> volumes.move(move);
+            case OperatorCommand.Backup(var stack) -> backups.backUp(stack);
+            case OperatorCommand.Restore restore -> backups.restore(restore);
             case OperatorCommand.ForgetVolume(var volume) -> volumes.forget(volume);
             case OperatorCommand.CreateVolume(var volume, int node) -> volumes.create(volume, node);
             case OperatorCommand.LoseVolume(var volume) -> volumes.lose(volume);

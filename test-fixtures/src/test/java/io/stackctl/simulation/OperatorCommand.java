@@ -56,6 +56,11 @@ sealed interface OperatorCommand {
     /** {@code interrupted}: whatever drives the move dies after it has begun. */
     record MoveVolume(String volume, int node, boolean interrupted) implements OperatorCommand {}
 
+    record Backup(String stack) implements OperatorCommand {}
+
+    /** {@code node}: negative to let the cluster choose. {@code interrupted}: the leader is lost after the first swap. */
+    record Restore(String target, int node, boolean interrupted) implements OperatorCommand {}
+
     record ForgetVolume(String volume) implements OperatorCommand {}
 
     /** Creates a volume with data on one node, outside the cluster. */

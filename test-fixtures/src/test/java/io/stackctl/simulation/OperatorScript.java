@@ -48,6 +48,9 @@ final class OperatorScript {
 
     private final boolean groups;
 
+    /** Draws backups and restores, for the same reason. */
+    private final SplittableRandom backups;
+
     private final Map<String, StackFile> files = new TreeMap<>();
     private final List<OperatorCommand> script = new ArrayList<>();
     private final boolean twoStacks;
@@ -66,6 +69,7 @@ final class OperatorScript {
 
         compose = new SplittableRandom(seed * 73 + 29);
         lifecycle = compose.nextInt(4) == 0;
+        backups = new SplittableRandom(seed * 79 + 31);
         twoStacks = oneIn(4);
         migrations = oneIn(2);
     }
@@ -83,6 +87,10 @@ final class OperatorScript {
         if (oneIn(8)) {
             script.add(new OperatorCommand.Faults(30));
         }
+        boolean restores = volumes && backups.nextInt(3) == 0;
+        if (restores) {
+            script.add(new OperatorCommand.Backup("a"));
+        }
         int commands = 2 + random.nextInt(oneIn(8) ? 14 : 5);
         for (int i = 0; i < commands; i++) {
             var stack = twoStacks && oneIn(3) ? "b" : "a";
@@ -90,6 +98,15 @@ final class OperatorScript {
             if (volumes && storage.nextInt(3) == 0) {
                 script.add(new OperatorCommand.Wait(storage.nextInt(7_000)));
                 script.add(volumeCommand(stack));
+            }
+            if (restores && backups.nextBoolean()) {
+                script.add(
+                        backups.nextInt(3) == 0
+                                ? new OperatorCommand.Backup(stack)
+                                : new OperatorCommand.Restore(
+                                        backups.nextBoolean() ? stack : stack + "_data",
+                                        backups.nextInt(-3, 3),
+                                        backups.nextInt(3) == 0));
             }
             script.add(new OperatorCommand.Wait(
                     oneIn(3) ? 20_000 : oneIn(2) ? random.nextInt(1_500) : random.nextInt(7_000)));

@@ -8,12 +8,13 @@ import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.TaskKey;
 import io.stackctl.spec.Restart;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.volume.VolumeOperations;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** With restart condition {@code none}, a slot starts only one process until a user changes the service. */
+/** With restart condition {@code none}, a slot starts only one process until a user changes the service or restores its data. */
 final class RunsOnce implements Invariant {
     private record Place(ServiceId service, Slot slot) {}
 
@@ -32,6 +33,10 @@ final class RunsOnce implements Invariant {
                         service.progress() instanceof Progress.Rolling now ? now.startedAt() : service.updatedAt();
                 var latest = rolling.isAfter(service.updatedAt()) ? rolling : service.updatedAt();
                 requested.merge(service.id(), latest, (one, other) -> one.isAfter(other) ? one : other);
+            } else if (change instanceof Change.PutVolume(var volume)
+                    && !volume.restores().isEmpty()) {
+                VolumeOperations.tasks(world.state, volume.name(), volume::awaitsRestore)
+                        .forEach(task -> requested.put(task.service(), world.now));
             }
         }
     }

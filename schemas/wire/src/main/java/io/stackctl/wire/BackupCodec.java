@@ -76,6 +76,8 @@ public final class BackupCodec {
                 .setRepository(restore.repository())
                 .setSnapshot(restore.snapshot())
                 .setDirectory(restore.directory())
+                .setCopy(restore.copy())
+                .setHostname(restore.hostname())
                 .setFrom(restore.from().value())
                 .setMinimumNodes(restore.minimumNodes())
                 .setError(restore.error());
@@ -88,6 +90,8 @@ public final class BackupCodec {
                 message.getRepository(),
                 message.getSnapshot(),
                 message.getDirectory(),
+                message.getCopy(),
+                message.getHostname(),
                 new NodeId(message.getFrom()),
                 Decoding.when(message.hasTo(), message.getTo(), NodeId::new),
                 message.getMinimumNodes(),

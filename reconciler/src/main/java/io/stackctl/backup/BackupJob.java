@@ -1,0 +1,122 @@
+package io.stackctl.backup;
+
+import io.stackctl.cluster.BackupRepository;
+import io.stackctl.cluster.BackupStatus;
+import io.stackctl.cluster.BackupStatus.Kind;
+import io.stackctl.cluster.BackupStatus.Subject;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.spec.Schedule;
+import io.stackctl.spec.backup.BackupPolicy;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A source and the repository that it is saved to.
+ *
+ * @param repository empty if a policy names none and the cluster has no writable one
+ * @param policies all of them apply; empty if the source is saved there only on request
+ */
+public record BackupJob(BackupSource source, String repository, List<BackupPolicy> policies) {
+    private static final BackupPolicy CLUSTER = BackupPolicy.parse(
+            "schedule=@hourly; keep-last=10; keep-hourly=24; keep-daily=14; keep-weekly=8; keep-monthly=12");
+
+    /** Between the full hours, at which most backups begin. */
+    private static final BackupPolicy PRUNE = BackupPolicy.parse("schedule=20 4 * * *");
+
+    public static List<BackupJob> all(ClusterState state) {
+        var writable = state.backupRepositories()
+                .values()
+                .filter(repository -> repository.mode() != BackupRepository.Mode.READ_ONLY)
+                .toList();
+        var jobs = new ArrayList<BackupJob>();
+        for (var source : new BackupSources(state).all()) {
+            var policies = new TreeMap<String, List<BackupPolicy>>();
+            writable.forEach(repository -> policies.put(
+                    repository.name(),
+                    new ArrayList<>(
+                            repository
+                                    .defaultPolicy()
+                                    .filter(_ -> source.policies().isEmpty())
+                                    .map(BackupPolicy::parse)
+                                    .stream()
+                                    .toList())));
+            for (var policy : source.policies()) {
+                policy.repository()
+                        .map(Stream::of)
+                        .orElseGet(() -> writable.isEmpty()
+                                ? Stream.of("")
+                                : writable.stream().map(BackupRepository::name))
+                        .forEach(name -> policies.computeIfAbsent(name, _ -> new ArrayList<>())
+                                .add(policy));
+            }
+            policies.forEach(
+                    (repository, applying) -> jobs.add(new BackupJob(source, repository, List.copyOf(applying))));
+        }
+        for (var repository : writable) {
+            jobs.add(onLeader(Kind.CLUSTER, repository, CLUSTER));
+            if (repository.mode() == BackupRepository.Mode.READ_WRITE) {
+                jobs.add(onLeader(Kind.PRUNE, repository, PRUNE));
+            }
+        }
+        return jobs;
+    }
+
+    private static BackupJob onLeader(Kind kind, BackupRepository repository, BackupPolicy policy) {
+        return new BackupJob(
+                new BackupSource(
+                        List.of(Subject.of(kind)), Optional.empty(), List.of(), List.of(policy), "", Optional.empty()),
+                repository.name(),
+                List.of(policy));
+    }
+
+    public String key() {
+        return BackupStatus.key(repository, source.subjects().getFirst());
+    }
+
+    /** Why the repository cannot be written to. */
+    public Optional<String> missingRepository(ClusterState state) {
+        return state.backupRepositories()
+                        .get(repository)
+                        .filter(found -> found.mode() != BackupRepository.Mode.READ_ONLY)
+                        .isPresent()
+                ? Optional.empty()
+                : Optional.of("the cluster has no writable backup repository"
+                        + (repository.isEmpty() ? "" : " named " + repository)
+                        + "; add one with `stackctl backup repository add`");
+    }
+
+    public Duration maxPause() {
+        return limits().stream()
+                .map(BackupPolicy::maxPause)
+                .min(Comparator.naturalOrder())
+                .orElse(BackupPolicy.DEFAULT_MAX_PAUSE);
+    }
+
+    public boolean liveFallback() {
+        return !limits().isEmpty() && limits().stream().allMatch(BackupPolicy::liveFallback);
+    }
+
+    private List<BackupPolicy> limits() {
+        return policies.isEmpty() ? source.policies() : policies;
+    }
+
+    String schedule() {
+        return policies.stream()
+                .map(policy -> policy.schedule()
+                        + (policy.timezone().equals(Schedule.DEFAULT_ZONE) ? "" : " " + policy.timezone()))
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining("; "));
+    }
+
+    Optional<Instant> next(Instant after) {
+        return policies.stream().flatMap(policy -> policy.next(after).stream()).min(Comparator.naturalOrder());
+    }
+}

@@ -1,0 +1,156 @@
+package io.stackctl.backup;
+
+import io.stackctl.cluster.BackupStatus;
+import io.stackctl.cluster.BackupStatus.Kind;
+import io.stackctl.cluster.BackupStatus.Subject;
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.LocalVolume;
+import io.stackctl.template.TerminalText;
+import io.stackctl.volume.VolumeMount;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** Keeps the statuses in line with the jobs, and decides which jobs are due. Times are those of the wall clock. */
+public final class BackupSchedule {
+    private static final Duration FIRST_RETRY = Duration.ofMinutes(1);
+
+    /** Each attempt may pause a service, so failures are retried at most every 64 minutes in the end. */
+    private static final int MAX_DOUBLINGS = 6;
+
+    /** The shortest interval at which deploys cause backups of the cluster state. */
+    private static final Duration AFTER_DEPLOY = Duration.ofMinutes(5);
+
+    private static final int ERROR_LENGTH = 500;
+    private static final int CHANGES_PER_TRANSACTION = 500;
+
+    private BackupSchedule() {}
+
+    /** Adds, updates and removes statuses. A large backlog takes several calls. */
+    public static List<Change> updates(ClusterState state, List<BackupJob> jobs, Instant now) {
+        var changes = new ArrayList<Change>();
+        var keys = new TreeSet<String>();
+        for (var job : jobs) {
+            for (var subject : job.source().subjects()) {
+                var status = status(state, job, subject, now);
+                if (status.due().isPresent() || status.lastSuccess().isPresent()) {
+                    keys.add(status.key());
+                    if (!state.backupStatuses().get(status.key()).equals(Optional.of(status))) {
+                        changes.add(new Change.PutBackupStatus(status));
+                    }
+                }
+            }
+        }
+        state.backupStatuses()
+                .keys()
+                .filter(key -> !keys.contains(key))
+                .forEach(key -> changes.add(new Change.RemoveBackupStatus(key)));
+        return changes.stream().limit(CHANGES_PER_TRANSACTION).toList();
+    }
+
+    private static BackupStatus status(ClusterState state, BackupJob job, Subject subject, Instant now) {
+        var known = state.backupStatuses().get(BackupStatus.key(job.repository(), subject));
+        var lastSuccess = known.flatMap(BackupStatus::lastSuccess);
+        var due = known.filter(status -> status.schedule().equals(job.schedule()))
+                .flatMap(BackupStatus::due)
+                .or(() -> subject.kind() == Kind.CLUSTER
+                        ? Optional.of(now)
+                        : job.next(lastSuccess.orElse(now)).map(at -> at.isBefore(now) ? now : at));
+        // A missing repository is reported without an attempt, which the count of 0 marks.
+        var missing = job.missingRepository(state);
+        var failure = known.flatMap(BackupStatus::failure)
+                .filter(last -> due.isPresent() && (last.count() == 0) == missing.isPresent())
+                .or(() -> missing.map(why -> new BackupStatus.Failure(now, 0, why)));
+        var stack = state.volumes()
+                .get(subject.name())
+                .flatMap(LocalVolume::owner)
+                .filter(job.source().stacks()::contains)
+                .orElse(job.source().stacks().getFirst());
+        return new BackupStatus(job.repository(), subject, stack, job.schedule(), due, lastSuccess, failure);
+    }
+
+    /** The jobs to run now, longest waiting first. One that was missed several times runs once. */
+    public static List<BackupJob> due(ClusterState state, List<BackupJob> jobs, Instant now) {
+        return jobs.stream()
+                .filter(job -> !job.policies().isEmpty()
+                        && job.missingRepository(state).isEmpty()
+                        && !awaitsData(state, job.source()))
+                .flatMap(job -> job.source().subjects().stream()
+                        .flatMap(subject -> state
+                                .backupStatuses()
+                                .get(BackupStatus.key(job.repository(), subject))
+                                .flatMap(status -> nextAttempt(state, job, status))
+                                .stream())
+                        .min(Comparator.naturalOrder())
+                        .filter(at -> !at.isAfter(now))
+                        .map(at -> Map.entry(at, job))
+                        .stream())
+                .sorted(Map.Entry.comparingByKey())
+                .map(Map.Entry::getValue)
+                .toList();
+    }
+
+    private static boolean awaitsData(ClusterState state, BackupSource source) {
+        return source.obstacle().isPresent()
+                && source.services().stream()
+                        .flatMap(service -> VolumeMount.of(service).stream())
+                        .anyMatch(
+                                mount -> VolumeCopy.volume(state, mount.name()).busy());
+    }
+
+    private static Optional<Instant> nextAttempt(ClusterState state, BackupJob job, BackupStatus status) {
+        if (status.failure().isPresent()) {
+            var failure = status.failure().get();
+            var retry = failure.at()
+                    .plus(FIRST_RETRY.multipliedBy(1L << Math.clamp(failure.count() - 1L, 0, MAX_DOUBLINGS)));
+            return Optional.of(job.next(failure.at()).filter(retry::isAfter).orElse(retry));
+        }
+        return status.lastSuccess()
+                .filter(last -> status.subject().kind() == Kind.CLUSTER
+                        && state.stacks()
+                                .values()
+                                .flatMap(stack -> stack.current().stream())
+                                .anyMatch(revision -> revision.at().isAfter(last)))
+                .map(last -> last.plus(AFTER_DEPLOY))
+                .or(status::due);
+    }
+
+    /** Records the result of an attempt. {@code error} is empty if it succeeded. */
+    public static List<Change> finished(
+            ClusterState state, BackupJob job, Instant began, Instant now, Optional<String> error) {
+        return job.source().subjects().stream()
+                .map(subject -> status(state, job, subject, now))
+                .filter(status -> error.isEmpty() || status.due().isPresent())
+                .<Change>map(status -> new Change.PutBackupStatus(new BackupStatus(
+                        status.repository(),
+                        status.subject(),
+                        status.stack(),
+                        status.schedule(),
+                        error.isEmpty() ? job.next(now) : status.due(),
+                        error.isEmpty() ? Optional.of(began) : status.lastSuccess(),
+                        error.map(text -> new BackupStatus.Failure(
+                                now,
+                                status.failure()
+                                                .map(BackupStatus.Failure::count)
+                                                .orElse(0)
+                                        + 1,
+                                summary(text))))))
+                .toList();
+    }
+
+    /** The part of an error that may be stored and logged. Further lines hold a command's output, which may be secret. */
+    public static String summary(String error) {
+        return TerminalText.singleLine(error.lines().findFirst().orElse(""))
+                .codePoints()
+                .limit(ERROR_LENGTH)
+                .mapToObj(Character::toString)
+                .collect(Collectors.joining());
+    }
+}

@@ -1,0 +1,73 @@
+package io.stackctl.backup;
+
+import io.stackctl.cluster.BackupStatus.Kind;
+import io.stackctl.cluster.BackupStatus.Subject;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.spec.Namespace;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.backup.BackupPolicy;
+import io.stackctl.volume.VolumeReasons;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What goes into one snapshot: a dump, the cluster state, or the volumes that the same tasks write on one node.
+ *
+ * @param node empty for work that the leader does, and for a dump without a running task
+ * @param services sorted by name
+ * @param policies those that the services declare
+ * @param container in which a dump's command runs; otherwise empty
+ * @param obstacle why it cannot be backed up now
+ */
+public record BackupSource(
+        List<Subject> subjects,
+        Optional<NodeId> node,
+        List<ServiceSpec> services,
+        List<BackupPolicy> policies,
+        String container,
+        Optional<String> obstacle) {
+    public Kind kind() {
+        return subjects.getFirst().kind();
+    }
+
+    public List<String> names() {
+        return subjects.stream().map(Subject::name).toList();
+    }
+
+    /** Never empty: the empty name stands for a standalone service, and for the cluster. */
+    public List<String> stacks() {
+        return services.isEmpty()
+                ? List.of("")
+                : services.stream().map(BackupSource::stack).distinct().toList();
+    }
+
+    public static String stack(ServiceSpec service) {
+        return service.labels().getOrDefault(Namespace.LABEL, "");
+    }
+
+    /** Whether the name is that of one of its stacks, services or volumes. */
+    public boolean matches(String target) {
+        return stacks().contains(target)
+                || names().contains(target)
+                || services.stream().anyMatch(service -> service.name().equals(target));
+    }
+
+    /** The tags of its snapshot, except those that the writer adds. */
+    public List<String> tags(ClusterState state, String backup, boolean manual) {
+        var tags = new ArrayList<>(List.of(BackupSnapshot.MARKER, BackupSnapshot.tag("backup", backup)));
+        state.settings().id().ifPresent(id -> tags.add(BackupSnapshot.tag("cluster", id)));
+        subjects.forEach(subject -> tags.add(BackupSnapshot.tag("subject", subject.key())));
+        stacks().forEach(stack -> tags.add(BackupSnapshot.tag("stack", stack)));
+        services.forEach(service -> tags.add(BackupSnapshot.tag("service", service.name())));
+        node.ifPresent(id -> {
+            tags.add(BackupSnapshot.tag("node", VolumeReasons.name(state, id)));
+            tags.add(BackupSnapshot.tag("node-id", id.value()));
+        });
+        if (manual) {
+            tags.add(BackupSnapshot.MANUAL);
+        }
+        return tags;
+    }
+}

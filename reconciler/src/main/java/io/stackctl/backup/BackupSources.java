@@ -1,0 +1,217 @@
+package io.stackctl.backup;
+
+import io.stackctl.cluster.BackupStatus;
+import io.stackctl.cluster.BackupStatus.Kind;
+import io.stackctl.cluster.BackupStatus.Subject;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.LocalVolume.Claim;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Service;
+import io.stackctl.cluster.Task;
+import io.stackctl.policy.SpecPolicy;
+import io.stackctl.spec.AnonymousVolumes;
+import io.stackctl.spec.Mode;
+import io.stackctl.spec.MountSpec;
+import io.stackctl.spec.RunOnce;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.backup.BackupPolicy;
+import io.stackctl.volume.VolumeNames;
+import io.stackctl.volume.VolumeOperations;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** Finds the volumes and dumps of a cluster that can be backed up. */
+public final class BackupSources {
+    /** Stands in for an invalid label, so that the error is reported within a minute. */
+    private static final BackupPolicy INVALID = BackupPolicy.parse("schedule=* * * * *");
+
+    private record Mount(Service service, ServiceSpec spec, boolean writes, Optional<String> label) {}
+
+    private final ClusterState state;
+    private final Map<String, List<Mount>> mounts = new TreeMap<>();
+    private final List<BackupSource> dumps = new ArrayList<>();
+
+    public BackupSources(ClusterState state) {
+        this.state = state;
+        for (var service : state.services()) {
+            var spec = state.spec(service);
+            if (!service.removing() && RunOnce.source(spec).isEmpty()) {
+                addMounts(service, spec);
+                Optional.ofNullable(spec.labels().get(BackupPolicy.DUMP_LABEL))
+                        .filter(_ -> !service.stopped() && !spec.mode().equals(new Mode.Replicated(0)))
+                        .ifPresent(label -> dumps.add(dump(service, spec, label)));
+            }
+        }
+        state.nodes()
+                .values()
+                .flatMap(node -> node.description().engine().stream())
+                .forEach(engine -> engine.sharedVolumes().forEach(mounts::remove));
+    }
+
+    private void addMounts(Service service, ServiceSpec spec) {
+        for (var mount : AnonymousVolumes.mounts(spec)) {
+            if (mount instanceof MountSpec.Volume volume && volume.onNodeDisk() && !volume.disposable()) {
+                var label = Optional.ofNullable(spec.labels()
+                        .get(BackupPolicy.VOLUME_LABEL + volume.name().orElseThrow()));
+                VolumeNames.of(spec, volume)
+                        .forEach(name -> mounts.computeIfAbsent(name, _ -> new ArrayList<>())
+                                .add(new Mount(service, spec, !volume.readOnly(), label)));
+            }
+        }
+    }
+
+    public List<BackupSource> all() {
+        return Stream.concat(volumes().stream(), dumps.stream()).toList();
+    }
+
+    List<BackupSource> volumes() {
+        return Groups.of(copies().stream().filter(copy -> includes(copy.name())).toList(), this::writers).stream()
+                .map(this::files)
+                .toList();
+    }
+
+    /** Whether a service mounts the volume, and it is not excluded. A policy of one service overrides another's exclusion. */
+    boolean includes(String name) {
+        return mounts.containsKey(name) && !labels(name).distinct().toList().equals(List.of(BackupPolicy.OFF));
+    }
+
+    /** All copies that hold the data of services, including excluded ones. */
+    List<VolumeCopy> copies() {
+        var copies = new TreeSet<VolumeCopy>();
+        mounts.forEach((name, users) -> {
+            var volume = VolumeCopy.volume(state, name);
+            boolean global =
+                    users.stream().allMatch(mount -> mount.spec().mode().onEachNode());
+            // No task of a global service waits for a removed node, so nothing would ever release that copy.
+            volume.nodes().stream()
+                    .filter(node -> !global || state.nodes().contains(node))
+                    .forEach(node -> copies.add(new VolumeCopy(name, node)));
+            users.stream()
+                    .filter(mount ->
+                            mount.spec().mode().onEachNode() || volume.copies().isEmpty())
+                    .flatMap(mount -> unrecordedNodes(mount.service(), name))
+                    .filter(node ->
+                            state.nodes().contains(node) && !volume.copies().containsKey(node))
+                    .forEach(node -> copies.add(new VolumeCopy(name, node)));
+        });
+        return List.copyOf(copies);
+    }
+
+    /** The copies of a global service, and those that tasks only read, have no location. A stopped service has no tasks. */
+    private Stream<NodeId> unrecordedNodes(Service service, String name) {
+        if (service.stopped()) {
+            return state.backupStatuses()
+                    .values()
+                    .map(BackupStatus::subject)
+                    .filter(subject -> subject.kind() == Kind.VOLUME
+                            && subject.name().equals(name)
+                            && VolumeCopy.replica(subject.copy()).isEmpty())
+                    .map(subject -> new NodeId(subject.copy()));
+        }
+        return state.tasks()
+                .of(service.id())
+                .values()
+                .filter(task -> (task.status().container().isPresent()
+                                || task.status().runningSince().isPresent())
+                        && VolumeNames.guarded(state.spec(task.spec()), task.slot())
+                                .contains(name))
+                .flatMap(task -> task.node().stream());
+    }
+
+    private Stream<String> writers(VolumeCopy copy) {
+        var claims = VolumeCopy.volume(state, copy.name()).claimsOn(copy.node());
+        return mounts(copy.name())
+                .filter(Mount::writes)
+                .map(mount -> mount.spec().name())
+                .flatMap(service -> {
+                    var own = claims.stream()
+                            .filter(claim -> claim.service().equals(service))
+                            .toList();
+                    return own.isEmpty() ? Stream.of(new Claim(service, 1)) : own.stream();
+                })
+                .map(claim -> copy.node() + " " + claim);
+    }
+
+    private Stream<Mount> mounts(String name) {
+        return mounts.getOrDefault(name, List.of()).stream();
+    }
+
+    private Stream<String> labels(String name) {
+        return mounts(name).flatMap(mount -> mount.label().stream());
+    }
+
+    private BackupSource files(List<VolumeCopy> copies) {
+        var services = new TreeMap<String, ServiceSpec>();
+        var obstacles = new ArrayList<String>();
+        for (var copy : copies) {
+            mounts(copy.name()).forEach(mount -> services.put(mount.spec().name(), mount.spec()));
+            var volume = VolumeCopy.volume(state, copy.name());
+            if (volume.transfer().isPresent() || volume.awaitsRestore(copy.node())) {
+                obstacles.add("volume " + copy.name() + " is being moved, imported or restored");
+            }
+        }
+        var policies = copies.stream()
+                .flatMap(copy -> labels(copy.name()))
+                .filter(label -> !label.equals(BackupPolicy.OFF))
+                .distinct()
+                .map(label -> policy(label, false, obstacles))
+                .toList();
+        return new BackupSource(
+                copies.stream().map(copy -> copy.subject(state)).toList(),
+                Optional.of(copies.getFirst().node()),
+                List.copyOf(services.values()),
+                policies,
+                "",
+                obstacles.stream().findFirst());
+    }
+
+    private BackupSource dump(Service service, ServiceSpec spec, String label) {
+        var obstacles = new ArrayList<String>();
+        var policy = policy(label, true, obstacles);
+        // A task of an older spec may have access that the author of the command does not have.
+        var task = state.tasks()
+                .of(service.id())
+                .values()
+                .filter(one -> one.staying()
+                        && one.phase() == Phase.RUNNING
+                        && !VolumeOperations.lost(state, one)
+                        && spec.submitted().scope().stream()
+                                .allMatch(scope ->
+                                        state.spec(one.spec()).container().equals(spec.container())
+                                                || new SpecPolicy(scope)
+                                                        .check(state, state.spec(one.spec()))
+                                                        .isEmpty()))
+                .min(Comparator.comparing(Task::slot));
+        if (task.isEmpty()) {
+            obstacles.add("service " + spec.name() + " has no running task");
+        }
+        return new BackupSource(
+                List.of(new Subject(Kind.DUMP, spec.name(), "")),
+                task.flatMap(Task::node),
+                List.of(spec),
+                List.of(policy),
+                task.flatMap(one -> one.status().container()).orElse(""),
+                obstacles.stream().findFirst());
+    }
+
+    private static BackupPolicy policy(String label, boolean dump, List<String> obstacles) {
+        try {
+            var policy = BackupPolicy.parse(label);
+            if (policy.command().isBlank() != dump) {
+                return policy;
+            }
+            obstacles.add(
+                    "its backup label is invalid: " + (dump ? "a dump needs a command" : "a volume has no command"));
+        } catch (IllegalArgumentException invalid) {
+            obstacles.add("its backup label is invalid: " + invalid.getMessage());
+        }
+        return INVALID;
+    }
+}

@@ -1,0 +1,33 @@
+package io.stackctl.backup;
+
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.LocalVolume.Restore;
+import io.stackctl.cluster.NodeId;
+import java.util.List;
+
+/** The restore of one copy of a volume. */
+public record PlannedRestore(String volume, Restore restore) {
+    /** The unfinished restores in the state. */
+    public static List<PlannedRestore> all(ClusterState state) {
+        return state.volumes()
+                .values()
+                .flatMap(
+                        volume -> volume.restores().stream().map(restore -> new PlannedRestore(volume.name(), restore)))
+                .toList();
+    }
+
+    /** The node that receives the data, once it is chosen. */
+    public NodeId node() {
+        return restore.to().orElseThrow();
+    }
+
+    boolean isOfSameCopy(Restore other) {
+        return restore.from().equals(other.from()) || restore.copy().equals(other.copy());
+    }
+
+    /** Whether the state still has this restore, whatever its last error. */
+    public boolean isIn(ClusterState state) {
+        return VolumeCopy.volume(state, volume).restores().stream()
+                .anyMatch(stored -> stored.withError("").equals(restore.withError("")));
+    }
+}

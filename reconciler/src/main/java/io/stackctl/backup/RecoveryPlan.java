@@ -1,0 +1,124 @@
+package io.stackctl.backup;
+
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.LocalVolume;
+import io.stackctl.cluster.LocalVolume.Restore;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.Task;
+import io.stackctl.schedule.Place;
+import io.stackctl.volume.VolumeMount;
+import io.stackctl.volume.VolumeReasons;
+import io.stackctl.volume.VolumeUsers;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/**
+ * What a saved cluster state needs before it is started without some of its nodes: a restore for each of their volumes,
+ * which keeps every task from starting on an empty one.
+ *
+ * @param warnings name the data that no backup has
+ */
+public record RecoveryPlan(List<Change> changes, List<String> warnings) {
+    /** {@code lost}: must also be true for nodes that the state no longer has. */
+    public static RecoveryPlan of(
+            ClusterState saved, Predicate<NodeId> lost, List<BackupSnapshot> snapshots, int minimumNodes) {
+        var restores = new TreeMap<VolumeCopy, Restore>();
+        var copies = new TreeSet<>(new BackupSources(saved).copies());
+        saved.volumes()
+                .forEach(volume -> volume.nodes().forEach(node -> copies.add(new VolumeCopy(volume.name(), node))));
+        var users = VolumeUsers.of(saved);
+        for (var match : new SnapshotMatcher(saved).newest(snapshots, Optional::of)) {
+            var one = match.planned();
+            var copy = new VolumeCopy(one.volume(), one.restore().from());
+            // The state may have been saved before the volume's first task started.
+            boolean newer = !users.of(copy.name()).isEmpty()
+                    && (match.replaces() || !users.isGlobal(copy.name()))
+                    && VolumeCopy.volume(saved, copy.name()).copies().isEmpty();
+            if (lost.test(copy.node()) && (newer || (match.replaces() && copies.contains(copy)))) {
+                restores.put(copy, one.restore());
+            }
+        }
+        // An unfinished restore keeps its snapshot, unless a backup shows that it has finished since.
+        PlannedRestore.all(saved).stream()
+                .filter(one -> lost.test(one.restore().from()))
+                .forEach(one -> restores.merge(
+                        new VolumeCopy(one.volume(), one.restore().from()),
+                        one.restore(),
+                        (newest, unfinished) -> snapshots.stream()
+                                        .anyMatch(snapshot -> snapshot.id().equals(newest.snapshot())
+                                                && snapshot.time().isAfter(saved.at()))
+                                ? newest
+                                : unfinished));
+        var warnings = new ArrayList<String>();
+        for (var copy : copies) {
+            if (lost.test(copy.node()) && !restores.containsKey(copy)) {
+                var hostname = VolumeReasons.name(saved, copy.node());
+                if (VolumeCopy.volume(saved, copy.name()).isOn(copy.node()) && !users.isGlobal(copy.name())) {
+                    warnings.add("volume " + copy.name() + " was on node " + hostname
+                            + " and has no backup; its tasks wait until you " + VolumeReasons.lost(copy.name()));
+                } else {
+                    var hold = new Restore(
+                            "", "", "", copy.node().value(), hostname, copy.node(), Optional.empty(), 0, "");
+                    restores.put(copy, hold);
+                    warnings.add(VolumeReasons.restoring(copy.name(), hold));
+                }
+            }
+        }
+
+        var changes = new ArrayList<Change>(
+                List.of(new Change.PutSettings(saved.settings().waitingForVolumes(true))));
+        changes.addAll(survivors(
+                saved, copies.stream().filter(copy -> !lost.test(copy.node())).toList()));
+        changes.addAll(RestoreOperations.store(
+                saved.with(changes),
+                restores.entrySet().stream()
+                        .map(entry -> {
+                            var restore = entry.getValue();
+                            return new PlannedRestore(
+                                    entry.getKey().name(),
+                                    new Restore(
+                                            restore.repository(),
+                                            restore.snapshot(),
+                                            restore.directory(),
+                                            restore.copy(),
+                                            restore.hostname(),
+                                            restore.from(),
+                                            Optional.empty(),
+                                            minimumNodes,
+                                            ""));
+                        })
+                        .toList()));
+        changes.addAll(emptiedSlots(saved, lost));
+        return new RecoveryPlan(changes, warnings);
+    }
+
+    /** Records the copies on the remaining nodes, so that no restore stops their tasks or overwrites them. */
+    private static List<Change> survivors(ClusterState saved, List<VolumeCopy> copies) {
+        var volumes = new TreeMap<String, LocalVolume>();
+        copies.forEach(copy -> volumes.put(
+                copy.name(),
+                volumes.getOrDefault(copy.name(), VolumeCopy.volume(saved, copy.name()))
+                        .with(copy.node(), LocalVolume.Copy.CURRENT)));
+        return volumes.values().stream().<Change>map(Change.PutVolume::new).toList();
+    }
+
+    /** An empty slot is filled whatever the restart policy, so everything that was running runs again. Jobs are not repeated. */
+    private static List<Change> emptiedSlots(ClusterState saved, Predicate<NodeId> lost) {
+        return saved.services()
+                .values()
+                .filter(service -> !VolumeMount.isOneOff(saved.spec(service)))
+                .flatMap(service -> Place.all(saved.tasks().of(service.id())).stream())
+                .filter(place -> place.staying().stream().anyMatch(Task::alive)
+                        && place.tasks().stream()
+                                .filter(Task::alive)
+                                .allMatch(task -> task.node().stream().allMatch(lost)))
+                .flatMap(place -> place.tasks().stream())
+                .<Change>map(task -> new Change.RemoveTask(task.key()))
+                .toList();
+    }
+}

@@ -1,0 +1,182 @@
+package io.stackctl.backup;
+
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.LocalVolume;
+import io.stackctl.cluster.LocalVolume.Claim;
+import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.schedule.Constraints;
+import io.stackctl.spec.AnonymousVolumes;
+import io.stackctl.spec.MountSpec;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.volume.VolumeMount;
+import io.stackctl.volume.VolumeNames;
+import io.stackctl.volume.VolumeOperations;
+import io.stackctl.volume.VolumeUsers;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** Chooses the nodes that receive restored volumes. Each choice affects the next. */
+public final class RestorePlacement {
+    private final ClusterState state;
+    private final VolumeUsers users;
+    private final SortedSet<VolumeCopy> taken = new TreeSet<>();
+    private final SortedMap<NodeId, Integer> counts = new TreeMap<>();
+
+    /** {@code placing}: the restores whose earlier choices no longer count. */
+    RestorePlacement(ClusterState state, List<PlannedRestore> placing) {
+        this.state = state;
+        this.users = VolumeUsers.of(state);
+        state.volumes().forEach(volume -> volume.nodes().forEach(node -> take(volume.name(), node)));
+        PlannedRestore.all(state).stream()
+                .filter(other -> placing.stream()
+                        .noneMatch(one -> one.volume().equals(other.volume()) && one.isOfSameCopy(other.restore())))
+                .forEach(other -> other.restore().to().ifPresent(node -> take(other.volume(), node)));
+    }
+
+    private void take(String volume, NodeId node) {
+        if (taken.add(new VolumeCopy(volume, node))) {
+            counts.merge(node, 1, Integer::sum);
+        }
+    }
+
+    /** Splits restores into those that need the same node. Without a location, all that were on one node stay together. */
+    public static List<List<PlannedRestore>> groups(ClusterState state, List<PlannedRestore> restores) {
+        return Groups.of(restores, one -> {
+            var together =
+                    VolumeOperations.group(state, one.volume(), one.restore().from());
+            return Stream.concat(
+                            Stream.of(one.restore().snapshot()),
+                            together.isEmpty()
+                                            && VolumeCopy.volume(state, one.volume())
+                                                    .restores()
+                                                    .isEmpty()
+                                    ? Stream.of("")
+                                    : together.stream().map(LocalVolume::name))
+                    .map(key -> one.restore().from() + " " + key);
+        });
+    }
+
+    /** Gives a node, or the reason why there is none, to the unfinished restores that have no node. */
+    public static List<Change> ofUnfinished(ClusterState state) {
+        var open = PlannedRestore.all(state).stream()
+                .filter(one -> !one.restore().snapshot().isEmpty()
+                        && one.restore().to().filter(state.nodes()::contains).isEmpty())
+                .toList();
+        if (open.isEmpty()) {
+            return List.of();
+        }
+        var placement = new RestorePlacement(state, open);
+        // A node that has the former host name gets its own data, before another copy can take it.
+        var groups = groups(state, open).stream()
+                .sorted(Comparator.comparing(
+                        group -> state.nodes().values().noneMatch(node -> isNamesake(group, node))))
+                .toList();
+        var updated = new ArrayList<PlannedRestore>();
+        for (var group : groups) {
+            try {
+                updated.addAll(placement.on(group, placement.choose(group)));
+            } catch (RestoreRefusal refusal) {
+                group.forEach(one -> updated.add(new PlannedRestore(
+                        one.volume(), one.restore().withError(String.valueOf(refusal.getMessage())))));
+            }
+        }
+        return RestoreOperations.store(state, updated);
+    }
+
+    private static boolean isNamesake(List<PlannedRestore> group, Node node) {
+        return node.description().hostname().equals(group.getFirst().restore().hostname());
+    }
+
+    NodeId choose(List<PlannedRestore> group) throws RestoreRefusal {
+        var ready = state.nodes()
+                .values()
+                .filter(node -> node.status().state() == Node.State.READY)
+                .toList();
+        int needed = group.getFirst().restore().minimumNodes();
+        if (ready.size() < needed) {
+            throw new RestoreRefusal("only " + ready.size() + " of " + needed + " nodes are ready; join the others");
+        }
+        var allowed = ready.stream()
+                .filter(node -> node.takesNewTasks() && excludedBy(group, node).isEmpty())
+                .toList();
+        var related = services(group)
+                .flatMap(spec -> VolumeMount.of(spec).stream())
+                .filter(VolumeMount::pins)
+                .map(VolumeMount::name)
+                .filter(name -> group.stream().noneMatch(one -> areOfOneMount(one.volume(), name)))
+                .toList();
+        return allowed.stream()
+                .filter(node -> occupied(group, node.id()).isEmpty())
+                .min(Comparator.comparing((Node node) ->
+                                related.stream().noneMatch(name -> taken.contains(new VolumeCopy(name, node.id()))))
+                        .thenComparing(node -> !isNamesake(group, node))
+                        .thenComparing(node -> counts.getOrDefault(node.id(), 0)))
+                .map(Node::id)
+                .orElseThrow(() -> new RestoreRefusal(
+                        allowed.isEmpty()
+                                ? "no active node meets the placement constraints of the services of volume "
+                                        + group.getFirst().volume() + "; join or label one"
+                                : "every suitable node has another copy of volume "
+                                        + group.getFirst().volume() + "; join another node"));
+    }
+
+    /** True for the volumes that a placeholder gives to different replicas. */
+    private boolean areOfOneMount(String one, String other) {
+        return users.of(one).stream()
+                .anyMatch(user -> AnonymousVolumes.mounts(user.spec()).stream()
+                        .anyMatch(mount -> mount instanceof MountSpec.Volume volume
+                                && VolumeNames.of(user.spec(), volume).containsAll(List.of(one, other))));
+    }
+
+    /** A volume of the group of which the node has, or will get, a copy. */
+    Optional<String> occupied(List<PlannedRestore> group, NodeId node) {
+        return group.stream()
+                .map(PlannedRestore::volume)
+                .filter(name -> taken.contains(new VolumeCopy(name, node)))
+                .findFirst();
+    }
+
+    /** A service that needs the group's data and may not run on the node. */
+    Optional<String> excludedBy(List<PlannedRestore> group, Node node) {
+        return services(group)
+                .filter(spec -> !Constraints.allowed(spec.placement()).test(node))
+                .map(ServiceSpec::name)
+                .findFirst();
+    }
+
+    private Stream<ServiceSpec> services(List<PlannedRestore> group) {
+        return group.stream().flatMap(one -> {
+            var volume = VolumeCopy.volume(state, one.volume());
+            var here = volume.claimsOn(one.restore().from()).stream()
+                    .map(Claim::service)
+                    .toList();
+            // A service that has only other copies is not affected.
+            return users.of(one.volume()).stream()
+                    .filter(user ->
+                            !user.derived() && (here.isEmpty() || user.mount().pins()))
+                    .map(VolumeUsers.User::spec)
+                    .filter(spec -> here.isEmpty()
+                            || here.contains(spec.name())
+                            || volume.claims()
+                                    .keys()
+                                    .noneMatch(claim -> claim.service().equals(spec.name())));
+        });
+    }
+
+    List<PlannedRestore> on(List<PlannedRestore> group, NodeId node) {
+        group.forEach(one -> take(one.volume(), node));
+        return group.stream()
+                .map(one ->
+                        new PlannedRestore(one.volume(), one.restore().on(node).withError("")))
+                .toList();
+    }
+}

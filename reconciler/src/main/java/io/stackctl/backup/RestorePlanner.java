@@ -1,0 +1,263 @@
+package io.stackctl.backup;
+
+import io.stackctl.backup.SnapshotMatcher.Match;
+import io.stackctl.cluster.BackupStatus.Kind;
+import io.stackctl.cluster.BackupStatus.Subject;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.LocalVolume.Restore;
+import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.volume.VolumeOperations;
+import io.stackctl.volume.VolumeReasons;
+import io.stackctl.volume.VolumeUsers;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Function;
+
+/** Plans {@code backup restore}: which snapshot replaces which copy, on which node. */
+public final class RestorePlanner {
+    /**
+     * What the user asked for.
+     *
+     * @param target a stack, a service or a volume, by its name in the backup
+     * @param exact whether the user selected one backup or one node's copy, which is then restored even if unused
+     */
+    public record Options(String target, Optional<String> asStack, Optional<NodeId> node, boolean exact) {}
+
+    /** Every restore has a node. */
+    public record Plan(List<PlannedRestore> restores, List<String> warnings) {}
+
+    private final ClusterState state;
+    private final Options options;
+    private final BackupSources mounted;
+    private final List<BackupSource> sources;
+    private final VolumeUsers users;
+    private final SortedSet<String> warnings = new TreeSet<>();
+
+    private RestorePlanner(ClusterState state, Options options) {
+        this.state = state;
+        this.options = options;
+        this.mounted = new BackupSources(state);
+        this.sources = mounted.volumes();
+        this.users = VolumeUsers.of(state);
+    }
+
+    /** {@code snapshots}: all that the selected time and ID allow, because the target may need other volumes too. */
+    public static Plan plan(ClusterState state, List<BackupSnapshot> snapshots, Options options) throws RestoreRefusal {
+        return new RestorePlanner(state, options).plan(snapshots);
+    }
+
+    private Plan plan(List<BackupSnapshot> snapshots) throws RestoreRefusal {
+        var ofTarget = snapshots.stream()
+                .filter(snapshot -> snapshot.kind() == Kind.VOLUME && snapshot.matches(options.target()))
+                .sorted(BackupSnapshot.OLDEST_FIRST)
+                .toList();
+        if (ofTarget.isEmpty()) {
+            throw new RestoreRefusal("no matching backup has a volume of " + options.target()
+                    + "; see `stackctl backup ls`, and read a dump with `stackctl backup export`");
+        }
+        var rename = renaming(ofTarget.getLast());
+        var available = new SnapshotMatcher(state).newest(snapshots, rename);
+        var names = names(ofTarget, rename, available);
+        var matches = available.stream()
+                .filter(match -> names.contains(match.planned().volume()) && hasPlace(match))
+                .toList();
+        if (matches.isEmpty()) {
+            throw new RestoreRefusal("nothing can be restored: " + String.join("; ", warnings));
+        }
+        var restores = place(matches);
+        warnAboutRest(restores, options.asStack().orElse(options.target()));
+        return new Plan(restores, List.copyOf(warnings));
+    }
+
+    private Function<String, Optional<String>> renaming(BackupSnapshot newest) throws RestoreRefusal {
+        if (options.asStack().isEmpty()) {
+            return Optional::of;
+        }
+        var prefix = newest.stacks().stream()
+                .map(stack -> stack + "_")
+                .filter((options.target() + "_")::startsWith)
+                .max(Comparator.comparingInt(String::length))
+                .orElseThrow(() ->
+                        new RestoreRefusal(options.target() + " is not named after a stack, so --as cannot rename it"));
+        return name -> Optional.of(name)
+                .filter(_ -> name.startsWith(prefix))
+                .map(_ -> options.asStack().orElseThrow() + "_" + name.substring(prefix.length()));
+    }
+
+    /** The target's volumes, those that must show the same instant, and those that are lost with them. */
+    private SortedSet<String> names(
+            List<BackupSnapshot> ofTarget, Function<String, Optional<String>> rename, List<Match> available) {
+        var saved = new TreeSet<String>();
+        ofTarget.forEach(snapshot -> snapshot.subjects().forEach(subject -> saved.add(subject.name())));
+        if (saved.contains(options.target()) && !ofTarget.getLast().stacks().contains(options.target())) {
+            saved.retainAll(
+                    rename.apply(options.target())
+                                    .filter(name -> sources.stream()
+                                            .anyMatch(source -> source.names().contains(name)))
+                                    .isPresent()
+                            ? List.of(options.target())
+                            : ofTarget.getLast().subjects().stream()
+                                    .map(Subject::name)
+                                    .toList());
+        }
+        var names = new TreeSet<String>();
+        saved.forEach(name -> rename.apply(name)
+                .ifPresentOrElse(
+                        names::add,
+                        () -> warnings.add(
+                                "volume " + name + " is not restored, because it is not named after its stack")));
+        if (!options.exact() && names.stream().anyMatch(mounted::includes)) {
+            names.removeIf(name ->
+                    !mounted.includes(name) && !rename.apply(options.target()).equals(Optional.of(name)));
+        }
+        for (var match : available) {
+            var one = match.planned();
+            if (names.contains(one.volume())
+                    && match.replaces()
+                    && isLost(one.restore().from())) {
+                VolumeOperations.group(state, one.volume(), one.restore().from()).stream()
+                        .filter(volume -> volume.nodes().size() == 1)
+                        .forEach(volume -> names.add(volume.name()));
+            }
+        }
+        sources.stream()
+                .filter(source -> !Collections.disjoint(source.names(), names))
+                .toList()
+                .forEach(source -> names.addAll(source.names()));
+        return names;
+    }
+
+    private boolean isLost(NodeId id) {
+        return state.nodes()
+                .get(id)
+                .filter(node -> node.status().state() != Node.State.DOWN)
+                .isEmpty();
+    }
+
+    /** A copy that no replica or node corresponds to is restored only on request. */
+    private boolean hasPlace(Match match) {
+        var name = match.planned().volume();
+        var restore = match.planned().restore();
+        boolean perNode =
+                users.isGlobal(name) && VolumeCopy.replica(restore.copy()).isEmpty();
+        if ((options.exact() && options.node().isPresent())
+                || (perNode
+                        ? match.replaces() && !isLost(restore.from())
+                        : match.replaces()
+                                || VolumeCopy.volume(state, name).nodes().isEmpty())) {
+            return true;
+        }
+        warnings.add("the copy of volume " + name + " from node " + restore.hostname()
+                + " is not restored, because no task would use it; to restore it, add --from " + restore.hostname()
+                + " --node NODE");
+        return false;
+    }
+
+    private List<PlannedRestore> place(List<Match> matches) throws RestoreRefusal {
+        var unplaced = matches.stream().map(Match::planned).toList();
+        var added = matches.stream()
+                .filter(match -> !match.replaces())
+                .map(Match::planned)
+                .toList();
+        var placement = new RestorePlacement(state, unplaced);
+        var placed = new ArrayList<PlannedRestore>();
+        for (var group : RestorePlacement.groups(state, unplaced)) {
+            var from = group.getFirst().restore().from();
+            boolean exists = !added.containsAll(group) && !isLost(from);
+            var node = options.node().isPresent() ? options.node().get() : exists ? from : placement.choose(group);
+            if (!exists || !node.equals(from)) {
+                checkRelocation(placement, group, node, exists);
+            }
+            var targets = placement.on(group, node);
+            for (int index = 0; index < group.size(); index++) {
+                var one = targets.get(index);
+                var restore = one.restore();
+                // A new copy replaces nothing on the node that it came from.
+                placed.add(
+                        added.contains(group.get(index))
+                                ? new PlannedRestore(
+                                        one.volume(),
+                                        new Restore(
+                                                restore.repository(),
+                                                restore.snapshot(),
+                                                restore.directory(),
+                                                restore.copy(),
+                                                restore.hostname(),
+                                                node,
+                                                restore.to(),
+                                                0,
+                                                ""))
+                                : one);
+            }
+        }
+        if (placed.stream()
+                        .map(one -> new VolumeCopy(one.volume(), one.node()))
+                        .distinct()
+                        .count()
+                < placed.size()) {
+            throw new RestoreRefusal(
+                    "one node cannot hold several copies of a volume; select one copy with --from NODE");
+        }
+        return placed;
+    }
+
+    private void checkRelocation(RestorePlacement placement, List<PlannedRestore> group, NodeId id, boolean exists)
+            throws RestoreRefusal {
+        var hostname = VolumeReasons.name(state, id);
+        var node = state.nodes()
+                .get(id)
+                .filter(Node::takesNewTasks)
+                .orElseThrow(() -> new RestoreRefusal("node " + hostname + " is not ready and active"));
+        var obstacle = placement
+                .occupied(group, id)
+                .map(name -> "node " + hostname + " has another copy of volume " + name
+                        + "; choose another node, or select one copy with --from NODE");
+        if (obstacle.isPresent()) {
+            throw new RestoreRefusal(obstacle.get());
+        }
+        placement
+                .excludedBy(group, node)
+                .ifPresent(service -> warnings.add("the placement constraints of service " + service + " exclude node "
+                        + hostname + "; its tasks wait until you change them"));
+        for (var one : group) {
+            for (var other :
+                    VolumeOperations.group(state, one.volume(), one.restore().from())) {
+                if (group.stream().noneMatch(restored -> restored.volume().equals(other.name()))) {
+                    var problem = "volume " + other.name() + " must be on the same node as " + one.volume()
+                            + ", but is not restored; ";
+                    if (exists) {
+                        throw new RestoreRefusal(
+                                problem + "restore without --node, and then " + VolumeReasons.move(one.volume()));
+                    }
+                    warnings.add(problem + "its tasks wait until you " + VolumeReasons.lost(other.name()));
+                }
+            }
+        }
+    }
+
+    private void warnAboutRest(List<PlannedRestore> restores, String stack) {
+        for (var source : sources) {
+            var own = restores.stream()
+                    .filter(one -> source.names().contains(one.volume())
+                            && source.node().equals(Optional.of(one.restore().from())))
+                    .toList();
+            if (own.stream().map(one -> one.restore().snapshot()).distinct().count() > 1) {
+                warnings.add("volumes " + String.join(", ", source.names()) + " come from backups of different times");
+            }
+            if (!own.isEmpty() || (source.stacks().contains(stack) && stack.equals(options.target()))) {
+                source.names().stream()
+                        .filter(name ->
+                                own.stream().noneMatch(one -> one.volume().equals(name)))
+                        .forEach(name -> warnings.add("volume " + name + " on node "
+                                + VolumeReasons.name(state, source.node().orElseThrow())
+                                + " has no matching backup, and stays as it is"));
+            }
+        }
+    }
+}

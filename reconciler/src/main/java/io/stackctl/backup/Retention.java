@@ -1,0 +1,81 @@
+package io.stackctl.backup;
+
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.spec.backup.BackupPolicy;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.YearMonth;
+import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
+import java.time.temporal.IsoFields;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Decides which snapshots of one repository to delete. The periods have the meaning of restic's {@code --keep-*}. */
+public final class Retention {
+    /** How long a requested backup is kept at least. Otherwise, the next scheduled one would displace that of a deploy. */
+    private static final Duration MANUAL = Duration.ofDays(30);
+
+    private Retention() {}
+
+    /** A snapshot expires only if this cluster took it, and each of its subjects has a working schedule that no longer needs it. */
+    public static List<BackupSnapshot> expired(
+            ClusterState state, String repository, List<BackupSnapshot> snapshots, Instant now) {
+        var policies = new TreeMap<String, List<BackupPolicy>>();
+        for (var job : BackupJob.all(state)) {
+            if (job.repository().equals(repository) && job.source().obstacle().isEmpty()) {
+                job.source().subjects().forEach(subject -> policies.put(subject.key(), job.policies()));
+            }
+        }
+        // Snapshots from a clock that ran ahead must not displace the real ones.
+        var own = snapshots.stream()
+                .filter(snapshot -> snapshot.isFrom(state) && !snapshot.time().isAfter(now))
+                .sorted(BackupSnapshot.OLDEST_FIRST.reversed())
+                .toList();
+        var series = new TreeMap<String, List<BackupSnapshot>>();
+        own.forEach(snapshot -> snapshot.subjects()
+                .forEach(subject -> series.computeIfAbsent(subject.key(), _ -> new ArrayList<>())
+                        .add(snapshot)));
+        var kept = new TreeSet<String>();
+        series.forEach((subject, newestFirst) -> kept(newestFirst, policies.getOrDefault(subject, List.of()))
+                .forEach(snapshot -> kept.add(snapshot.id())));
+        state.volumes().forEach(volume -> volume.restores().forEach(restore -> kept.add(restore.snapshot())));
+        return own.stream()
+                .filter(snapshot -> !kept.contains(snapshot.id())
+                        && !(snapshot.manual() && snapshot.time().plus(MANUAL).isAfter(now)))
+                .toList();
+    }
+
+    private static List<BackupSnapshot> kept(List<BackupSnapshot> newestFirst, List<BackupPolicy> policies) {
+        if (policies.isEmpty()) {
+            return newestFirst;
+        }
+        var kept = new ArrayList<BackupSnapshot>();
+        newestFirst.stream().filter(snapshot -> !snapshot.live()).findFirst().ifPresent(kept::add);
+        for (var policy : policies) {
+            policy.keep().forEach((period, count) -> {
+                var periods = new TreeSet<String>();
+                for (var snapshot : newestFirst) {
+                    if (periods.size() < count && periods.add(period(snapshot, period, ZoneId.of(policy.timezone())))) {
+                        kept.add(snapshot);
+                    }
+                }
+            });
+        }
+        return kept;
+    }
+
+    private static String period(BackupSnapshot snapshot, BackupPolicy.Period period, ZoneId zone) {
+        var time = snapshot.time().atZone(zone);
+        return switch (period) {
+            case LAST -> snapshot.id();
+            case HOURLY -> time.truncatedTo(ChronoUnit.HOURS).toString();
+            case DAILY -> time.toLocalDate().toString();
+            case WEEKLY -> time.get(IsoFields.WEEK_BASED_YEAR) + "-" + time.get(IsoFields.WEEK_OF_WEEK_BASED_YEAR);
+            case MONTHLY -> YearMonth.from(time).toString();
+            case YEARLY -> Integer.toString(time.getYear());
+        };
+    }
+}

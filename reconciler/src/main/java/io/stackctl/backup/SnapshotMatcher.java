@@ -1,0 +1,103 @@
+package io.stackctl.backup;
+
+import io.stackctl.cluster.BackupStatus.Kind;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.LocalVolume;
+import io.stackctl.cluster.LocalVolume.Claim;
+import io.stackctl.cluster.LocalVolume.Restore;
+import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.volume.VolumeUsers;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Finds the newest snapshot for each copy of a volume. One replica's data must never end up in another's copy. */
+final class SnapshotMatcher {
+    private final ClusterState state;
+    private final VolumeUsers users;
+
+    SnapshotMatcher(ClusterState state) {
+        this.state = state;
+        this.users = VolumeUsers.of(state);
+    }
+
+    /** {@code replaces}: false if the cluster has no such copy, so that the restore's {@code from} only tells where it was. */
+    record Match(PlannedRestore planned, boolean replaces) {}
+
+    /** {@code rename}: gives the name that a volume or service of the backup has now; empty to omit it. */
+    List<Match> newest(List<BackupSnapshot> snapshots, Function<String, Optional<String>> rename) {
+        var matches = new TreeMap<String, Match>();
+        for (var snapshot : snapshots.stream()
+                .filter(one -> one.kind() == Kind.VOLUME && one.nodeId().matches("[\\w-]{1,64}"))
+                .sorted(BackupSnapshot.OLDEST_FIRST)
+                .toList()) {
+            for (var subject : snapshot.subjects()) {
+                rename.apply(subject.name()).ifPresent(name -> {
+                    var copy = rename.apply(subject.copy()).orElse(subject.copy());
+                    var node = node(VolumeCopy.volume(state, name), copy, snapshot);
+                    var restore = new Restore(
+                            snapshot.repository(),
+                            snapshot.id(),
+                            subject.name(),
+                            copy,
+                            snapshot.node(),
+                            node.orElseGet(() -> new NodeId(snapshot.nodeId())),
+                            Optional.empty(),
+                            0,
+                            "");
+                    // Without a location, the backups from before a service was renamed are of the same copy.
+                    var identity = node.map(NodeId::value)
+                            .or(() -> VolumeCopy.replica(copy).map(claim -> "slot " + claim.slot()))
+                            .orElse(users.isGlobal(name) ? copy : "slot 1");
+                    matches.put(name + " " + identity, new Match(new PlannedRestore(name, restore), node.isPresent()));
+                });
+            }
+        }
+        return List.copyOf(matches.values());
+    }
+
+    private Optional<NodeId> node(LocalVolume volume, String copy, BackupSnapshot snapshot) {
+        var replica = VolumeCopy.replica(copy);
+        if (replica.isEmpty()) {
+            var origin = new NodeId(snapshot.nodeId());
+            if (volume.isOn(origin)) {
+                return Optional.of(origin);
+            }
+            if (users.isGlobal(volume.name()) || volume.copies().isEmpty()) {
+                return state.nodes()
+                        .get(origin)
+                        .map(Node::id)
+                        .or(() -> only(state.nodes()
+                                .values()
+                                .filter(node -> node.description().hostname().equals(snapshot.node()))
+                                .map(Node::id)))
+                        .filter(node -> !volume.copies().containsKey(node) || volume.isOn(node));
+            }
+        }
+        int slot = replica.map(Claim::slot).orElse(1);
+        var ofSlot = volume.nodes().stream()
+                .filter(node -> new VolumeCopy(volume.name(), node)
+                                .firstReplica(state)
+                                .map(Claim::slot)
+                                .orElse(1)
+                        == slot)
+                .toList();
+        var claimed = replica.flatMap(volume.claims()::get);
+        if (claimed.isPresent()) {
+            return claimed.filter(ofSlot::contains);
+        }
+        // A service that still mounts the volume had a copy of its own, which has been given up.
+        return only(ofSlot.stream())
+                .filter(node -> volume.claimsOn(node).isEmpty()
+                        || replica.filter(claim -> users.names(volume.name()).contains(claim.service()))
+                                .isEmpty());
+    }
+
+    private static Optional<NodeId> only(Stream<NodeId> nodes) {
+        var found = nodes.limit(2).toList();
+        return found.size() == 1 ? Optional.of(found.getFirst()) : Optional.empty();
+    }
+}

@@ -1,0 +1,49 @@
+package io.stackctl.backup;
+
+import io.stackctl.cluster.BackupStatus.Kind;
+import io.stackctl.cluster.BackupStatus.Subject;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.LocalVolume;
+import io.stackctl.cluster.LocalVolume.Claim;
+import io.stackctl.cluster.NodeId;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** A volume's data on one node. */
+public record VolumeCopy(String name, NodeId node) implements Comparable<VolumeCopy> {
+    private static final Comparator<VolumeCopy> ORDER =
+            Comparator.comparing(VolumeCopy::name).thenComparing(VolumeCopy::node);
+    private static final Pattern REPLICA = Pattern.compile("(.+)\\.([1-9][0-9]{0,8})");
+
+    static LocalVolume volume(ClusterState state, String name) {
+        return state.volumes().get(name).orElseGet(() -> LocalVolume.named(name));
+    }
+
+    Optional<Claim> firstReplica(ClusterState state) {
+        return volume(state, name).claimsOn(node).stream().min(Comparator.comparingInt(Claim::slot));
+    }
+
+    /** Names the copy after a replica where it can, because that name survives a move and a restore. */
+    public Subject subject(ClusterState state) {
+        return new Subject(
+                Kind.VOLUME,
+                name,
+                firstReplica(state)
+                        .map(claim -> claim.service() + "." + claim.slot())
+                        .orElse(node.value()));
+    }
+
+    /** The replica that {@link #subject} has named a copy after. */
+    static Optional<Claim> replica(String copy) {
+        var match = REPLICA.matcher(copy);
+        return match.matches()
+                ? Optional.of(new Claim(match.group(1), Integer.parseInt(match.group(2))))
+                : Optional.empty();
+    }
+
+    @Override
+    public int compareTo(VolumeCopy other) {
+        return ORDER.compare(this, other);
+    }
+}

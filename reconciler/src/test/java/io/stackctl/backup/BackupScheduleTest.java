@@ -1,0 +1,239 @@
+package io.stackctl.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.cluster.BackupRepository;
+import io.stackctl.cluster.BackupStatus;
+import io.stackctl.cluster.BackupStatus.Kind;
+import io.stackctl.cluster.Bytes;
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.ClusterProblem;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.LocalVolume;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.Progress;
+import io.stackctl.cluster.Service;
+import io.stackctl.cluster.ServiceId;
+import io.stackctl.cluster.SpecVersion;
+import io.stackctl.problem.Problems;
+import io.stackctl.spec.Immutable;
+import io.stackctl.spec.MountSpec;
+import io.stackctl.spec.NewService;
+import io.stackctl.spec.backup.BackupPolicy;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Schedules and retention, for one service with the volumes {@code data} and {@code wal}. */
+class BackupScheduleTest {
+    private static final Instant START = Instant.parse("2027-03-10T10:30:00Z");
+    private static final NodeId NODE = new NodeId("n0");
+    private ClusterState state = ClusterState.EMPTY;
+
+    @Test
+    void aDefaultScheduleCoversVolumesWithoutAPolicyExceptExcludedOnes() {
+        repository("offsite", Optional.of("schedule=@daily"));
+        deploy(Map.of("wal", BackupPolicy.OFF));
+
+        assertThat(due(13 * 60)).isEmpty();
+        assertThat(due(14 * 60))
+                .singleElement()
+                .satisfies(job -> assertThat(job.source().names()).containsExactly("data"));
+    }
+
+    @Test
+    void oneVolumesPolicyCoversTheOthersOfItsServiceInTheRepositoryThatItNames() {
+        repository("near", Optional.of("schedule=* * * * *"));
+        repository("offsite", Optional.empty());
+        deploy(Map.of("data", "schedule=@hourly; repository=offsite"));
+
+        assertThat(due(29)).isEmpty();
+        assertThat(due(30)).map(job -> job.repository() + job.source().names()).containsExactly("offsite[data, wal]");
+    }
+
+    @Test
+    void aMissedBackupIsAProblemAndRunsOnce() {
+        repository("offsite", Optional.of("schedule=@hourly"));
+        deploy(Map.of());
+
+        assertThat(problems(89)).isEmpty();
+        assertThat(problems(91)).singleElement().asString().contains("overdue since 2027-03-10T11:00:00Z");
+        finish(600, Optional.empty());
+        assertThat(due(629)).isEmpty();
+        assertThat(problems(629)).isEmpty();
+        assertThat(due(630)).hasSize(1);
+    }
+
+    @Test
+    void aFailureIsRetriedWithGrowingDelaysAndReportedWithoutTheCommandsOutput() {
+        repository("offsite", Optional.of("schedule=@hourly"));
+        deploy(Map.of());
+
+        finish(30, Optional.of("exit code 1\npassword=hunter2"));
+        assertThat(problems(30)).containsExactly("the backup of volume data in repository offsite failed: exit code 1");
+        finish(31, Optional.of("exit code 1"));
+        assertThat(due(32)).isEmpty();
+        finish(33, Optional.empty());
+        assertThat(problems(33)).isEmpty();
+    }
+
+    @Test
+    void aScheduleWithoutARepositoryIsAProblemUntilOneIsAdded() {
+        deploy(Map.of("data", "schedule=@daily; repository=offsite"));
+        assertThat(problems(0)).singleElement().asString().contains("no writable backup repository named offsite");
+
+        repository("offsite", Optional.empty());
+        assertThat(problems(1)).isEmpty();
+        assertThat(BackupSchedule.updates(state, BackupJob.all(state), at(2))).isEmpty();
+    }
+
+    @Test
+    void retentionKeepsTheNewestOfEachPeriodHoweverOld() {
+        repository("offsite", Optional.of("schedule=@hourly; keep-hourly=2; keep-daily=3"));
+        deploy(Map.of());
+        var all = IntStream.of(-10, -20, -40, -100, -1440, -1500, -900_000, -990_000)
+                .mapToObj(minute -> snapshot(minute))
+                .toList();
+
+        assertThat(expired(all)).containsExactly(at(-20), at(-100), at(-1500), at(-990_000));
+    }
+
+    @Test
+    void retentionKeepsTheLastConsistentBackupAndThoseThatItDoesNotManage() {
+        repository("offsite", Optional.of("schedule=@hourly; keep-last=1"));
+        deploy(Map.of());
+        var all = List.of(
+                snapshot(60),
+                snapshot(-1, BackupSnapshot.LIVE),
+                snapshot(-2),
+                snapshot(-3),
+                snapshot(-4, BackupSnapshot.MANUAL),
+                snapshot(-5, "cluster=other"),
+                snapshot(-6, "subject=volume/removed/db.1"),
+                snapshot(-50_000, BackupSnapshot.MANUAL));
+
+        assertThat(expired(all)).containsExactly(at(-3), at(-50_000));
+        deploy(Map.of("data", "schedule=@hourly; kep-last=9"));
+        assertThat(expired(all)).isEmpty();
+        assertThat(due(1).getFirst().source().obstacle())
+                .contains("its backup label is invalid: unknown option kep-last=9");
+    }
+
+    @Test
+    void aPolicySurvivesItsTextForm() {
+        var text =
+                "schedule=0 3 * * 1,4; timezone=Europe/Berlin; repository=a; keep-last=2; max-pause=1500ms; fallback=live; command=a; command=b\nc";
+
+        assertThat(BackupPolicy.parse(text).text()).isEqualTo(text);
+        assertThat(BackupPolicy.parse(text).command()).isEqualTo("a; command=b\nc");
+    }
+
+    @Test
+    void theStoredTagsAreReadAndForeignOnesAreNot() {
+        var tags =
+                "stackctl=1,backup=0a1b2c3d,cluster=c,subject=volume/shop_data/shop_db.1,stack=shop,service=shop_db,node=m1,node-id=n0,time=2027-03-10T10:30:00Z";
+        var id = "a".repeat(64);
+
+        assertThat(BackupSnapshot.read("r", id, List.of(tags.split(","))))
+                .hasValueSatisfying(snapshot -> assertThat(List.<Object>of(
+                                snapshot.subjects(), snapshot.time(), snapshot.stacks(), snapshot.nodeId()))
+                        .containsExactly(
+                                List.of(new BackupStatus.Subject(Kind.VOLUME, "shop_data", "shop_db.1")),
+                                START,
+                                List.of("shop"),
+                                "n0"));
+        for (var foreign : List.of(
+                tags.replace("stackctl=1", "stackctl=2"),
+                tags.replace("shop_data", ".."),
+                tags.replace("-03-", "-13-"))) {
+            assertThat(BackupSnapshot.read("r", id, List.of(foreign.split(","))))
+                    .isEmpty();
+        }
+    }
+
+    private static Instant at(int minute) {
+        return START.plus(Duration.ofMinutes(minute));
+    }
+
+    private void apply(List<Change> changes) {
+        state = state.with(changes);
+        state = state.with(BackupSchedule.updates(state, BackupJob.all(state), START));
+    }
+
+    private void repository(String name, Optional<String> policy) {
+        apply(List.of(new Change.PutBackupRepository(new BackupRepository(
+                name, name, "/" + name, Bytes.of(new byte[0]), BackupRepository.Mode.READ_WRITE, policy))));
+    }
+
+    private void deploy(Map<String, String> policies) {
+        var labels = new TreeMap<String, String>();
+        policies.forEach((volume, policy) -> labels.put(BackupPolicy.VOLUME_LABEL + volume, policy));
+        var service = new Service(
+                new ServiceId("s"),
+                Optional.empty(),
+                "db",
+                new SpecVersion(1),
+                Optional.empty(),
+                Progress.SETTLED,
+                List.of(),
+                START,
+                START,
+                false);
+        var changes = new ArrayList<Change>(List.of(new Change.PutService(service)));
+        var mounts = new ArrayList<MountSpec>();
+        for (var name : List.of("data", "wal")) {
+            mounts.add(new MountSpec.Volume(
+                    Optional.of(name),
+                    "/" + name,
+                    false,
+                    false,
+                    Optional.empty(),
+                    Immutable.emptyMap(),
+                    Optional.empty()));
+            changes.add(new Change.PutVolume(LocalVolume.named(name)
+                    .with(NODE, LocalVolume.Copy.CURRENT)
+                    .with(new LocalVolume.Claim("db", 1), NODE)));
+        }
+        var spec = NewService.of("db", "postgres");
+        changes.add(new Change.PutSpec(
+                service.spec(),
+                spec.withLabels(labels).withContainer(spec.container().withMounts(mounts))));
+        apply(changes);
+    }
+
+    private List<BackupJob> due(int minute) {
+        return BackupSchedule.due(state, BackupJob.all(state), at(minute)).stream()
+                .filter(job -> job.source().kind() == Kind.VOLUME)
+                .toList();
+    }
+
+    private void finish(int minute, Optional<String> error) {
+        apply(BackupSchedule.finished(state, due(minute).getFirst(), at(minute), at(minute), error));
+    }
+
+    private List<String> problems(int minute) {
+        return Problems.of(state, at(minute)).active().stream()
+                .filter(problem -> problem.subject().equals("data"))
+                .map(ClusterProblem::message)
+                .toList();
+    }
+
+    private BackupSnapshot snapshot(int minute, String... more) {
+        var tags = new ArrayList<>(List.of(more));
+        tags.addAll(new BackupSources(state).all().getFirst().tags(state, "b", false));
+        tags.add(BackupSnapshot.tag(BackupSnapshot.TIME, at(minute)));
+        return BackupSnapshot.read("offsite", "%064x".formatted(minute), tags).orElseThrow();
+    }
+
+    private List<Instant> expired(List<BackupSnapshot> all) {
+        return Retention.expired(state, "offsite", all, START).stream()
+                .map(BackupSnapshot::time)
+                .toList();
+    }
+}
