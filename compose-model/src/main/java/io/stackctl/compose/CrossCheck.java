@@ -51,6 +51,7 @@ final class CrossCheck {
         if (reading != Reading.PEER) {
             file.networks().values().forEach(this::subnets);
             new DependencyCheck(file, diagnostics).check();
+            BackupForm.check(file, diagnostics);
         }
         contents("secret", file.deployedSecrets(), Limits.SECRET_BYTES);
         contents("config", file.configs(), Limits.CONFIG_BYTES);

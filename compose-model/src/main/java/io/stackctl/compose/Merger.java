@@ -136,7 +136,7 @@ final class Merger {
     }
 
     private Yaml attribute(String key, Yaml base, Yaml over) {
-        if (REPLACED.contains(key)) {
+        if (REPLACED.contains(key) || (key.equals(BackupForm.KEY) && reading != Reading.PEER)) {
             return over;
         }
         if (UNITED_WHOLE.contains(key)) {

@@ -75,11 +75,12 @@ final class ObjectForms {
     static Yaml.Mapping volume(String key, Yaml value, Context context) {
         Yaml.Mapping volume = Forms.apply(mapping(value), VOLUME, context);
         if (!isExternal(volume)) {
-            Yaml.Mapping own = mapping(value)
-                    .get(DISPOSABLE)
-                    .filter(_ -> context.reading() != Reading.PEER)
-                    .map(flag -> volume.with(DISPOSABLE, flag))
-                    .orElse(volume);
+            List<Yaml.Entry> entries = new ArrayList<>(volume.entries().values());
+            if (context.reading() != Reading.PEER) {
+                Stream.of(DISPOSABLE, BackupForm.KEY)
+                        .forEach(extension -> mapping(value).entry(extension).ifPresent(entries::add));
+            }
+            Yaml.Mapping own = Yaml.Mapping.of(entries, volume.span());
             return clusterSpec(value, context)
                     .map(spec -> own.with(CLUSTER_SPEC, spec))
                     .orElse(own);

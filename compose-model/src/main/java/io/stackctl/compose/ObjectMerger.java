@@ -30,6 +30,16 @@ final class ObjectMerger {
 
     /** @param section the section name, such as {@code volumes} */
     Yaml.Mapping merge(String section, String key, Yaml.Mapping base, Yaml.Mapping over) {
+        Yaml.Mapping merged = definition(section, key, base, over);
+        // A backup policy is replaced as a whole, also by `false`, and is kept when the volume becomes external.
+        return over.get(BackupForm.KEY)
+                .or(() -> base.get(BackupForm.KEY))
+                .filter(_ -> section.equals("volumes"))
+                .map(policy -> merged.with(BackupForm.KEY, policy))
+                .orElse(merged);
+    }
+
+    private Yaml.Mapping definition(String section, String key, Yaml.Mapping base, Yaml.Mapping over) {
         if (isExternal(over)) {
             return base.entry("name")
                     .filter(_ -> !has(over, "name"))

@@ -3,6 +3,7 @@ package io.stackctl.compose;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Splits a command line into words like a POSIX shell, without expansion. Single quotes preserve everything, a
@@ -22,6 +23,13 @@ public final class ShellWords {
     public static Optional<List<String>> split(String text) {
         ShellWords words = new ShellWords(text);
         return words.readAll() ? Optional.of(List.copyOf(words.words)) : Optional.empty();
+    }
+
+    /** Returns a command line in which a POSIX shell finds exactly these words. */
+    public static String join(List<String> words) {
+        return words.stream()
+                .map(word -> word.matches("[\\w@%+:,./-]+") ? word : "'" + word.replace("'", "'\\''") + "'")
+                .collect(Collectors.joining(" "));
     }
 
     private boolean readAll() {

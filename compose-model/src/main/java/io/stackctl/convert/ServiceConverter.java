@@ -1,5 +1,6 @@
 package io.stackctl.convert;
 
+import io.stackctl.compose.BackupForm;
 import io.stackctl.compose.Cpus;
 import io.stackctl.compose.GoDurations;
 import io.stackctl.compose.PlatformName;
@@ -24,6 +25,7 @@ import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.ServiceSpec.Dependencies;
 import io.stackctl.spec.ServiceSpec.Dependencies.Condition;
 import io.stackctl.spec.SubmittedForm;
+import io.stackctl.spec.backup.BackupPolicy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -33,6 +35,7 @@ import java.util.TreeMap;
 /** Converts one service. */
 final class ServiceConverter {
     private final Scope scope;
+    private final ComposeFile file;
     private final NetworkConverter networks;
     private final ContainerConverter containers;
     private final Reading reading;
@@ -45,6 +48,7 @@ final class ServiceConverter {
             Diagnostics.Collector diagnostics) {
         this.reading = reading;
         this.scope = scope;
+        this.file = file;
         this.networks = networks;
         this.containers = new ContainerConverter(scope, file, reading, diagnostics);
     }
@@ -92,7 +96,21 @@ final class ServiceConverter {
     private SortedMap<String, String> labels(Service service) {
         SortedMap<String, String> labels = scope.labels(service.deploy().labels());
         service.image().ifPresent(image -> labels.putIfAbsent(Scope.IMAGE_LABEL, image.value()));
+        if (reading != Reading.PEER) {
+            addBackups(service, labels);
+        }
         return labels;
+    }
+
+    private void addBackups(Service service, SortedMap<String, String> labels) {
+        BackupForm.label(file, "services", service.name())
+                .ifPresent(policy -> labels.put(BackupPolicy.DUMP_LABEL, policy));
+        service.mounts().stream()
+                .filter(mount -> mount.type().value().equals("volume"))
+                .flatMap(mount -> mount.source().map(source -> file.volumes().get(source.value())).stream())
+                .forEach(volume -> BackupForm.label(file, "volumes", volume.key())
+                        .ifPresent(policy -> labels.put(
+                                BackupPolicy.VOLUME_LABEL + scope.name(volume.key(), volume.name()), policy)));
     }
 
     private static Mode mode(Deploy deploy) {

@@ -164,6 +164,7 @@ public final class StackExport {
                     }
                 });
         if (!all.isEmpty()) {
+            BackupExport.moveToVolumes(stack, names, root.get("services"), all);
             root.set("volumes", all);
         }
     }

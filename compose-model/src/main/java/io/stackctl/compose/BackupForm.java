@@ -1,0 +1,161 @@
+package io.stackctl.compose;
+
+import io.stackctl.compose.model.ComposeFile;
+import io.stackctl.compose.model.Service;
+import io.stackctl.compose.model.Volume;
+import io.stackctl.diagnostic.Code;
+import io.stackctl.diagnostic.Diagnostic;
+import io.stackctl.diagnostic.Diagnostics;
+import io.stackctl.spec.MountSpec;
+import io.stackctl.spec.backup.BackupPolicy;
+import io.stackctl.yaml.Span;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Validates {@code x-backup}, which is shorthand for the service labels of {@link BackupPolicy}. The schema checks its structure. */
+public final class BackupForm {
+    public static final String KEY = "x-backup";
+
+    private final Diagnostics.Collector diagnostics;
+
+    private BackupForm(Diagnostics.Collector diagnostics) {
+        this.diagnostics = diagnostics;
+    }
+
+    /** The label value for an object in the section {@code services} or {@code volumes} of a validated file. */
+    public static Optional<String> label(ComposeFile file, String section, String name) {
+        var owner = owner(file, section, name);
+        if (!owner.has(KEY)) {
+            return Optional.empty();
+        }
+        return Optional.of(owner.mappingAt(KEY)
+                .map(backup -> policy(backup, _ -> true).text())
+                .orElse(BackupPolicy.OFF));
+    }
+
+    private static ValueReader owner(ComposeFile file, String section, String name) {
+        return ValueReader.of(file.tree()).section(section).section(name);
+    }
+
+    /** Reads only the selected keys, so that an error of {@link BackupPolicy} can be attributed to one of them. */
+    private static BackupPolicy policy(ValueReader backup, Predicate<String> selected) {
+        Function<String, Optional<String>> text = key -> backup.text(key).filter(_ -> selected.test(key));
+        var keep = new TreeMap<BackupPolicy.Period, Integer>();
+        for (var period : BackupPolicy.Period.values()) {
+            backup.section("keep")
+                    .text(period.text())
+                    .filter(_ -> selected.test(period.text()))
+                    .ifPresent(count -> keep.put(period, count.matches("[0-9]{1,9}") ? Integer.parseInt(count) : 0));
+        }
+        return new BackupPolicy(
+                text.apply("schedule").orElse("@daily"),
+                text.apply("timezone").orElse(io.stackctl.spec.Schedule.DEFAULT_ZONE),
+                text.apply("repository"),
+                keep,
+                text.apply("max_pause").flatMap(GoDurations::parse).orElse(BackupPolicy.DEFAULT_MAX_PAUSE),
+                text.apply("fallback").equals(Optional.of("live")),
+                command(backup));
+    }
+
+    private static String command(ValueReader backup) {
+        return backup.text("command").orElseGet(() -> ShellWords.join(backup.texts("command")));
+    }
+
+    static void check(ComposeFile file, Diagnostics.Collector diagnostics) {
+        var form = new BackupForm(diagnostics);
+        var mounted = new HashSet<String>();
+        for (var service : file.services().values()) {
+            service.mounts().forEach(mount -> mount.source().ifPresent(source -> mounted.add(source.value())));
+            form.checkDump(service, owner(file, "services", service.name()));
+        }
+        file.volumes()
+                .forEach((key, volume) -> form.checkVolume(volume, owner(file, "volumes", key), mounted.contains(key)));
+    }
+
+    private void checkDump(Service service, ValueReader owner) {
+        if (!owner.has(KEY)) {
+            return;
+        }
+        checkValues(owner);
+        if (command(owner.section(KEY)).isBlank()) {
+            report(
+                    owner.keySpan(KEY),
+                    Code.INVALID_COMMAND,
+                    "`x-backup` of a service requires a `command`",
+                    "give one that writes a dump to stdout; to back up files, put `x-backup` on the volume");
+        }
+        if (service.deploy()
+                .mode()
+                .filter(mode -> mode.value().endsWith("-job"))
+                .isPresent()) {
+            report(
+                    owner.keySpan(KEY),
+                    Code.CONFLICTING_KEYS,
+                    "a job cannot have `x-backup`",
+                    "the command needs a running task; move it to the service that has the data");
+        }
+    }
+
+    private void checkVolume(Volume volume, ValueReader owner, boolean mounted) {
+        if (owner.flag(KEY)) {
+            report(
+                    owner.valueSpan(KEY),
+                    Code.INVALID_VALUE,
+                    "`x-backup` must be a mapping or `false`",
+                    "for example, `{schedule: \"@daily\"}`");
+        }
+        if (owner.mappingAt(KEY).isEmpty()) {
+            return;
+        }
+        checkValues(owner);
+        var place = owner.keySpan(KEY);
+        var name = "volume `" + volume.key() + "`";
+        if (volume.disposable() || "true".equals(volume.labels().get(MountSpec.Volume.DISPOSABLE_LABEL))) {
+            report(
+                    place,
+                    Code.CONFLICTING_KEYS,
+                    name + " is disposable, so it cannot be backed up",
+                    "remove `x-backup` or `x-disposable`");
+        } else if (!volume.driver().orElse("local").equals("local")
+                || volume.driverOptions().containsKey("device")) {
+            report(
+                    place,
+                    Code.CONFLICTING_KEYS,
+                    name + " has a plugin or a `device`, so it cannot be backed up",
+                    "back it up where it is stored, or put `x-backup` with a `command` on the service");
+        } else if (!mounted) {
+            report(place, Code.IGNORED_KEY, "`x-backup` has no effect", "no service mounts " + name);
+        }
+    }
+
+    private void checkValues(ValueReader owner) {
+        var backup = owner.section(KEY);
+        if (!backup.has("schedule")) {
+            report(
+                    owner.keySpan(KEY),
+                    Code.INVALID_VALUE,
+                    "`x-backup` requires a `schedule`",
+                    "for example, `schedule: \"@daily\"`");
+        }
+        Stream.concat(backup.entries().stream(), backup.section("keep").entries().stream())
+                .forEach(entry -> {
+                    try {
+                        var _ = policy(backup, entry.key().name()::equals);
+                    } catch (IllegalArgumentException invalid) {
+                        report(
+                                entry.value().span(),
+                                Code.INVALID_VALUE,
+                                "invalid `" + entry.key().name() + "` in `x-backup`",
+                                String.valueOf(invalid.getMessage()));
+                    }
+                });
+    }
+
+    private void report(Span span, Code code, String message, String label) {
+        diagnostics.add(Diagnostic.at(span, code, message).withLabel(label));
+    }
+}

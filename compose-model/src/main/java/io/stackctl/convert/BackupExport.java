@@ -1,0 +1,77 @@
+package io.stackctl.convert;
+
+import io.stackctl.compose.BackupForm;
+import io.stackctl.compose.GoDurations;
+import io.stackctl.spec.MountSpec;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.StackSpec;
+import io.stackctl.spec.backup.BackupPolicy;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Exports volumes' backup labels as {@code x-backup}. A label contains the volume's full name, so it would have no effect in another stack. */
+final class BackupExport {
+    private BackupExport() {}
+
+    static void moveToVolumes(StackSpec stack, ShortNames names, JsonNode services, ObjectNode volumes) {
+        var users = new TreeMap<String, List<ServiceSpec>>();
+        for (var service : stack.services()) {
+            for (var mount : service.container().mounts()) {
+                if (mount instanceof MountSpec.Volume volume && volume.onNodeDisk() && !volume.disposable()) {
+                    users.computeIfAbsent(volume.name().orElseThrow(), _ -> new ArrayList<>())
+                            .add(service);
+                }
+            }
+        }
+        users.forEach((volume, mounting) -> {
+            var label = BackupPolicy.VOLUME_LABEL + volume;
+            var texts = mounting.stream()
+                    .map(service -> service.labels().getOrDefault(label, ""))
+                    .distinct()
+                    .toList();
+            extension(texts.getFirst()).filter(_ -> texts.size() == 1).ifPresent(value -> {
+                volumes.withObjectProperty(names.of(volume)).set(BackupForm.KEY, value);
+                mounting.forEach(service -> removeLabel((ObjectNode) services.get(names.of(service.name())), label));
+            });
+        });
+    }
+
+    private static void removeLabel(ObjectNode service, String label) {
+        var deploy = service.withObjectProperty("deploy");
+        if (deploy.withObjectProperty("labels").without(label).isEmpty()
+                && deploy.without("labels").isEmpty()) {
+            service.remove("deploy");
+        }
+    }
+
+    /** Empty unless {@code x-backup} produces exactly this label. */
+    private static Optional<JsonNode> extension(String label) {
+        if (label.equals(BackupPolicy.OFF)) {
+            return Optional.of(JsonNodeFactory.instance.booleanNode(false));
+        }
+        try {
+            return Optional.of(BackupPolicy.parse(label))
+                    .filter(policy ->
+                            policy.text().equals(label) && policy.command().isEmpty())
+                    .map(BackupExport::mapping);
+        } catch (IllegalArgumentException _) {
+            return Optional.empty();
+        }
+    }
+
+    private static JsonNode mapping(BackupPolicy policy) {
+        var body = JsonNodeFactory.instance
+                .objectNode()
+                .put("schedule", policy.schedule())
+                .put("timezone", policy.timezone());
+        policy.repository().ifPresent(name -> body.put("repository", name));
+        policy.keep().forEach((period, count) -> body.withObjectProperty("keep").put(period.text(), count));
+        return body.put("max_pause", GoDurations.print(policy.maxPause()))
+                .put("fallback", policy.liveFallback() ? "live" : "fail");
+    }
+}
