@@ -61,3 +61,11 @@ groups:
         annotations:
           summary: "{{ $value }} stacks or services are quarantined after an internal error"
           description: "Their containers keep running, but failed tasks are not replaced. Run stackctl doctor."
+
+      - alert: BackupFailing
+        expr: max(stackctl_backup_problems) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value }} backups have failed or are overdue"
+          description: "Run stackctl backup status."

@@ -4,6 +4,7 @@ import static io.stackctl.cli.framework.Branch.group;
 import static io.stackctl.cli.framework.Branch.leaf;
 
 import io.stackctl.cli.client.state.ContentKind;
+import io.stackctl.cli.commands.backup.BackupCommands;
 import io.stackctl.cli.commands.content.ContentCommands;
 import io.stackctl.cli.commands.context.ContextCommands;
 import io.stackctl.cli.commands.doctor.DoctorCommand;
@@ -91,6 +92,7 @@ public final class Commands {
             group("service", "Manage services", ServiceCommands.ALL),
             group("network", "Manage networks", NetworkCommands.ALL),
             group("volume", "Manage volumes", VolumeCommands.ALL),
+            group("backup", "Back up and restore volumes and database dumps", BackupCommands.ALL),
             group("image", "Manage the images that the cluster stores", ImageCommands.ALL),
             group("node", "Manage nodes", NodeCommands.ALL),
             group("notify", "Manage the webhooks that are notified of problems", NotifyCommands.ALL),

@@ -122,6 +122,7 @@ public final class FakeCluster implements AutoCloseable {
     volatile boolean held;
 
     final FakeDisaster disaster = new FakeDisaster();
+    final FakeBackups backups = new FakeBackups();
 
     final FakeOperations operations = new FakeOperations(services);
     private final String name = UUID.randomUUID().toString();
@@ -134,6 +135,8 @@ public final class FakeCluster implements AutoCloseable {
                     .addService(new FakeDaemon(disaster))
                     .addService(new FakeEvents(eventsRequested))
                     .addService(operations)
+                    .addService(backups)
+                    .addService(backups.volumes)
                     .build()
                     .start();
         } catch (IOException impossible) {

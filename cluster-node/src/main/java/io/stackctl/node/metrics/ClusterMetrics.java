@@ -9,6 +9,7 @@ import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.Task;
 import io.stackctl.inspect.ServiceCounts;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -24,6 +25,7 @@ final class ClusterMetrics {
 
     static void add(ClusterState state, MetricsBuilder page) {
         new ClusterMetrics(state).add(page);
+        BackupMetrics.add(state, Instant.now(), page);
     }
 
     private void add(MetricsBuilder page) {

@@ -448,6 +448,10 @@ public final class ClusterClient implements AutoCloseable {
         return new CertificateClient(channel);
     }
 
+    public BackupClient backups() {
+        return new BackupClient(channel);
+    }
+
     public WebhookClient webhooks() {
         return new WebhookClient(channel);
     }

@@ -7,12 +7,14 @@ import io.grpc.stub.BlockingClientCall;
 import io.stackctl.cli.client.call.Calls;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.client.connection.Limits;
+import io.stackctl.wire.BackupCodec;
 import io.stackctl.wire.Nanos;
 import io.stackctl.wire.proto.BackupLabelMessage;
 import io.stackctl.wire.proto.BackupRequest;
 import io.stackctl.wire.proto.ControlGrpc;
 import io.stackctl.wire.proto.DaemonGrpc;
 import io.stackctl.wire.proto.RecoverClusterRequest;
+import io.stackctl.wire.proto.RepositoryRestoreMessage;
 import io.stackctl.wire.proto.RestoreClusterReply;
 import io.stackctl.wire.proto.RestoreClusterRequest;
 import io.stackctl.wire.proto.RestoreOptionsMessage;
@@ -20,6 +22,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
@@ -59,13 +62,27 @@ public final class DisasterRecoveryClient {
      * @param unlockKey empty unless autolock is enabled
      */
     public record Restored(
-            String node, Label label, List<String> dropped, SwarmClient.Token workerToken, String unlockKey) {
+            String node,
+            Label label,
+            List<String> dropped,
+            SwarmClient.Token workerToken,
+            String unlockKey,
+            List<String> warnings) {
         /** Omits the secret key. */
         @Override
         public String toString() {
             return "Restored[" + node + ", " + label + "]";
         }
     }
+
+    /** Which backup of a repository to restore, and how. {@code nodes} must be ready before a volume is restored. */
+    public record FromRepository(
+            BackupClient.Access access,
+            String cluster,
+            Optional<Instant> at,
+            int nodes,
+            boolean keepWorkers,
+            boolean readOnly) {}
 
     /** The result of a recovery. {@code dropped} lists the managers that were removed from the cluster. */
     public record Recovered(String node, String cluster, List<String> dropped, SwarmClient.Token workerToken) {}
@@ -83,15 +100,39 @@ public final class DisasterRecoveryClient {
      */
     public Restored restore(Restore request, InputStream backup)
             throws ClusterException, IOException, InterruptedException {
-        var options = RestoreOptionsMessage.newBuilder()
+        var stub = DaemonGrpc.newBlockingV2Stub(channel)
+                .withDeadlineAfter(Limits.RESTORE_CALL.toMillis(), TimeUnit.MILLISECONDS);
+        return send(stub, options(request).build(), backup);
+    }
+
+    /** Restores from a repository. The call has no deadline, because the daemon downloads the stored images. */
+    public Restored restore(Restore request, FromRepository source)
+            throws ClusterException, IOException, InterruptedException {
+        var repository = RepositoryRestoreMessage.newBuilder()
+                .setAccess(source.access().toMessage())
+                .setCluster(source.cluster())
+                .setNodes(source.nodes())
+                .setKeepWorkers(source.keepWorkers())
+                .setReadOnly(source.readOnly());
+        source.at().ifPresent(time -> repository.setAt(BackupCodec.toMessage(time)));
+        return send(
+                DaemonGrpc.newBlockingV2Stub(channel),
+                options(request).setRepository(repository).build(),
+                InputStream.nullInputStream());
+    }
+
+    private static RestoreOptionsMessage.Builder options(Restore request) {
+        return RestoreOptionsMessage.newBuilder()
                 .setPassphrase(request.passphrase())
                 .setAdvertiseAddress(request.advertiseAddress())
                 .setListenAddress(request.listenAddress())
-                .setNode(request.node())
-                .build();
-        var call = DaemonGrpc.newBlockingV2Stub(channel)
-                .withDeadlineAfter(Limits.RESTORE_CALL.toMillis(), TimeUnit.MILLISECONDS)
-                .restoreCluster();
+                .setNode(request.node());
+    }
+
+    private static Restored send(
+            DaemonGrpc.DaemonBlockingV2Stub stub, RestoreOptionsMessage options, InputStream backup)
+            throws ClusterException, IOException, InterruptedException {
+        var call = stub.restoreCluster();
         try {
             boolean open = call.write(
                     RestoreClusterRequest.newBuilder().setOptions(options).build());
@@ -132,7 +173,8 @@ public final class DisasterRecoveryClient {
                 label(reply.getLabel()),
                 List.copyOf(reply.getDroppedList()),
                 new SwarmClient.Token(reply.getWorkerToken(), reply.getAddress()),
-                reply.getUnlockKey());
+                reply.getUnlockKey(),
+                List.copyOf(reply.getWarningsList()));
     }
 
     static Label label(BackupLabelMessage label) {

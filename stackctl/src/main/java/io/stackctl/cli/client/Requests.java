@@ -49,6 +49,21 @@ public final class Requests {
                     settings);
         }
 
+        public Deploy withMessage(String other) {
+            return new Deploy(
+                    stack,
+                    secrets,
+                    configs,
+                    prune,
+                    resolveImage,
+                    allowPending,
+                    author,
+                    other,
+                    gitRevision,
+                    registryAuth,
+                    settings);
+        }
+
         /** For a plan that only shows which images the managers cannot resolve. */
         public Deploy asProbe() {
             return new Deploy(

@@ -17,6 +17,7 @@ import io.stackctl.wire.proto.ImportVolumeStart;
 import io.stackctl.wire.proto.ListVolumesRequest;
 import io.stackctl.wire.proto.ListedVolume;
 import io.stackctl.wire.proto.MoveVolumeRequest;
+import io.stackctl.wire.proto.VolumeArchivePart;
 import io.stackctl.wire.proto.VolumeCopyRequest;
 import io.stackctl.wire.proto.VolumeProgress;
 import io.stackctl.wire.proto.VolumesGrpc;
@@ -29,6 +30,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /** The named volumes of all nodes. Where a node is optional, an empty string selects the volume's only node. */
 public final class VolumeClient {
@@ -127,6 +129,11 @@ public final class VolumeClient {
                         .setNode(node)
                         .setLive(live)
                         .build());
+        download(call, archive, progress);
+    }
+
+    static void download(BlockingClientCall<?, VolumeArchivePart> call, OutputStream archive, Progress progress)
+            throws ClusterException, IOException, InterruptedException {
         try {
             var checksum = new ArchiveChecksum();
             long expected = 0;
@@ -137,7 +144,7 @@ public final class VolumeClient {
                 progress.copied(checksum.bytes(), expected);
             }
             if (part == null || !part.getDigest().equals(checksum.digest(""))) {
-                throw new ClusterException(Reason.OTHER, "the archive was damaged in transit; export the volume again");
+                throw new ClusterException(Reason.OTHER, "the archive was damaged in transit; export it again");
             }
         } catch (StatusException failure) {
             throw Calls.of(failure);
@@ -211,7 +218,12 @@ public final class VolumeClient {
                 progress);
     }
 
-    private static void follow(BlockingClientCall<?, VolumeProgress> call, Progress progress)
+    static void follow(BlockingClientCall<?, VolumeProgress> call, Progress progress)
+            throws ClusterException, InterruptedException {
+        follow(call, progress, progress::committed);
+    }
+
+    static void follow(BlockingClientCall<?, VolumeProgress> call, Progress progress, Consumer<String> committed)
             throws ClusterException, InterruptedException {
         try {
             for (var message = call.read(); message != null; message = call.read()) {
@@ -222,7 +234,7 @@ public final class VolumeClient {
                         progress.copied(
                                 message.getCopied().getBytes(),
                                 message.getCopied().getExpected());
-                    case COMMITTED -> progress.committed(message.getCommitted());
+                    case COMMITTED -> committed.accept(message.getCommitted());
                     case KIND_NOT_SET -> {
                         // Sent by a newer manager.
                     }

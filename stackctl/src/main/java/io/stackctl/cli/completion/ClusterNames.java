@@ -10,6 +10,7 @@ import io.stackctl.cli.client.state.VolumeState;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.NamedContexts.NamedContext;
+import io.stackctl.cluster.BackupRepository;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,6 +33,10 @@ public final class ClusterNames {
             "VOLUME",
             client -> client.volumes().list(List.of(), false).volumes().stream()
                     .map(VolumeState::name)
+                    .toList(),
+            "REPOSITORY",
+            client -> client.backups().describe().repositories().stream()
+                    .map(BackupRepository::name)
                     .toList(),
             "SECRET",
             client -> contents(client, ContentKind.SECRET),

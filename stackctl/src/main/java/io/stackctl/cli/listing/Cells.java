@@ -24,7 +24,7 @@ public final class Cells {
     }
 
     /** Formats an age, such as {@code About a minute ago}. */
-    static String ago(Instant then, Instant now) {
+    public static String ago(Instant then, Instant now) {
         return Durations.human(Duration.between(then, now)) + " ago";
     }
 

@@ -2,9 +2,13 @@ package io.stackctl.cli.progress;
 
 import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cli.client.state.StackStatus;
+import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Progress;
+import io.stackctl.cluster.Revision;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.release.Release;
+import io.stackctl.view.StackPhase;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -48,6 +52,12 @@ public sealed interface Verdict {
             case PAUSED -> replaced ? new Superseded(status.stackRevision()) : paused(status, expected);
             case SETTLED -> newer ? new Superseded(status.stackRevision()) : settled(status);
         };
+    }
+
+    /** Whether every slot of the service is serving, whatever became of its last rollout. */
+    static Verdict ofTasks(ServiceState service, List<Node> nodes, Instant now) {
+        return settled(new StackStatus(
+                Revision.ZERO, "", StackPhase.SETTLED, 0, List.of(service), nodes, now, Optional.empty()));
     }
 
     private static Verdict paused(StackStatus status, Expectation expected) {

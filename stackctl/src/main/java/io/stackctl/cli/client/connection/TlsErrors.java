@@ -49,6 +49,6 @@ public final class TlsErrors {
                         : new ClusterException(
                                 Reason.NO_CLUSTER,
                                 "the daemon does not support this request: its node is not currently a manager, or the daemon "
-                                        + "is older than this CLI"));
+                                        + "is older than this CLI and needs an upgrade"));
     }
 }

@@ -1,6 +1,7 @@
 package io.stackctl.cli.commands.dashboard;
 
 import io.stackctl.cli.client.Responses;
+import io.stackctl.cli.client.state.BackupOverview;
 import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cli.listing.OutOfSyncNodes;
 import io.stackctl.cli.output.NaturalOrder;
@@ -21,7 +22,12 @@ final class ClusterSnapshot {
 
     /** {@code members} tells which node is the leader and which managers do not respond to it. */
     static String json(
-            Responses.Tasks found, List<Stack> stacks, Responses.Nodes members, ProblemStarts starts, Instant now) {
+            Responses.Tasks found,
+            List<Stack> stacks,
+            Responses.Nodes members,
+            BackupOverview backups,
+            ProblemStarts starts,
+            Instant now) {
         starts.nextSnapshot();
         var tasks = new TaskFields(found, now);
         var services = new ServiceFields(found.nodes(), tasks, starts, now);
@@ -43,6 +49,8 @@ final class ClusterSnapshot {
                                 .map(service ->
                                         services.of(service, service.stackName().map(stacksByName::get)))))
                 .put("tasks", JsonValues.list(found.services().stream().flatMap(tasks::alive)))
+                .put("volumeBackups", BackupFields.volumes(backups))
+                .put("backupProblems", BackupFields.problems(backups, now))
                 .value());
     }
 

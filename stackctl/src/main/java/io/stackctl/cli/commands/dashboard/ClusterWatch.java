@@ -3,6 +3,7 @@ package io.stackctl.cli.commands.dashboard;
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.Responses;
 import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.client.state.BackupOverview;
 import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.Stack;
@@ -29,6 +30,7 @@ final class ClusterWatch implements AutoCloseable {
     private int pages;
     private volatile Responses.Tasks found = new Responses.Tasks(List.of(), Map.of(), List.of(), List.of());
     private List<Stack> stacks = List.of();
+    private BackupOverview backups = BackupOverview.NONE;
     private Snapshot latest = new Snapshot(0, "");
 
     /** A snapshot of the cluster. {@code number} increases with each snapshot. */
@@ -120,11 +122,12 @@ final class ClusterWatch implements AutoCloseable {
                 .map(Responses.StackSummary::stack)
                 .toList();
         found = client.tasks(Optional.empty(), List.of());
+        backups = unlessRefused(client.backups()::describeIfSupported, BackupOverview.NONE);
     }
 
     private String snapshot() throws ClusterException, InterruptedException {
         var members = unlessRefused(client::nodes, new Responses.Nodes(List.of(), "", "", List.of(), List.of()));
-        return ClusterSnapshot.json(found, stacks, members, starts, clock.instant());
+        return ClusterSnapshot.json(found, stacks, members, backups, starts, clock.instant());
     }
 
     private interface Query<T> {

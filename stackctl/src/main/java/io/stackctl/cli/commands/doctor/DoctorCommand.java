@@ -180,6 +180,8 @@ public final class DoctorCommand implements Callable<Integer> {
             status.swarm()
                     .ifPresent(swarm ->
                             found.addAll(OverlapChecks.ofNeighborhoods(nodes.nodes(), networks, swarm.addressPools())));
+            var backups = client.backups().describeIfSupported();
+            found.addAll(BackupChecks.of(backups, context.clock().instant()));
             if (admin) {
                 found.addAll(adminOnly(HostChecks.CHECK, () -> hosts(client, nodes, networks)));
             }

@@ -18,6 +18,7 @@ import io.stackctl.cli.output.NaturalOrder;
 import io.stackctl.cli.progress.Expectation;
 import io.stackctl.cli.progress.ProgressPrinter;
 import io.stackctl.cli.progress.ProgressPrinters;
+import io.stackctl.cli.transfer.TransferSteps;
 import io.stackctl.cli.wait.AwaitedStack;
 import io.stackctl.cli.wait.DeployWait;
 import io.stackctl.cli.wait.WaitOptions;
@@ -109,6 +110,12 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand {
                     "Push built images to the registries that their names give, instead of sending them to the managers; implies --build")
     private boolean push;
 
+    @Option(
+            names = "--backup",
+            description =
+                    "Back up the stack first, and record the backup's ID in the history; if the backup fails, deploy nothing")
+    private boolean backup;
+
     @Mixin
     private final ReportOption report = new ReportOption();
 
@@ -189,7 +196,8 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand {
 
     private ExitCode deploy(ClusterClient client, Requests.Deploy request, ProgressPrinter printer) throws Exception {
         try (var lock = lock(client, printer)) {
-            var deployed = deploy(client, request, lock, printer);
+            DeployBackups.warnOfMissingRepositories(context, client, request.stack());
+            var deployed = deploy(client, backup ? backedUp(client, request, printer) : request, lock, printer);
             printResult(deployed);
             DataLossText.announce(deployed.dataLoss(), context, wait, printer);
             if (wait.detach) {
@@ -197,6 +205,17 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand {
             }
             var awaited = new AwaitedStack(stack);
             return new DeployWait(context, client, awaited, Expectation.of(deployed), printer, wait.limit()).run();
+        }
+    }
+
+    private Requests.Deploy backedUp(ClusterClient client, Requests.Deploy request, ProgressPrinter printer)
+            throws Exception {
+        try (var _ = interruption(printer, "interrupted: nothing was deployed")) {
+            return DeployBackups.take(
+                    client,
+                    request,
+                    new TransferSteps(
+                            text -> printer.remark(text, context.clock().instant()), context::printNotice));
         }
     }
 

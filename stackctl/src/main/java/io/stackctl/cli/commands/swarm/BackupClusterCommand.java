@@ -2,6 +2,7 @@ package io.stackctl.cli.commands.swarm;
 
 import io.stackctl.cli.client.DisasterRecoveryClient.Label;
 import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.commands.backup.PassphraseOption;
 import io.stackctl.cli.framework.AtomicNewFile;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;

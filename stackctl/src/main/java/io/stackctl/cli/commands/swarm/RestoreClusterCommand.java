@@ -1,11 +1,15 @@
 package io.stackctl.cli.commands.swarm;
 
+import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.DisasterRecoveryClient;
+import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.commands.backup.PassphraseOption;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.ExitCode;
 import io.stackctl.cli.framework.FileErrors;
 import io.stackctl.cluster.Node;
+import io.stackctl.wire.Build;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -23,13 +27,15 @@ import picocli.CommandLine.Parameters;
         footerHeading = "%nExamples:%n",
         footer = {
             "  stackctl cluster restore --advertise-addr 192.168.1.10 stackctl-20260102-030405.backup",
+            "  stackctl cluster restore --advertise-addr eth0 --repository s3:s3.example.com/backups",
             "",
             "Use this command when all managers are lost. The host must not be part of a cluster. The "
                     + "daemon is started if it is not running.",
             "Workers reconnect automatically if they can reach this node at a manager address that they "
                     + "already know.",
             "All other nodes, including the former managers, must leave (stackctl swarm leave --force) "
-                    + "and join again."
+                    + "and join again.",
+            "With --repository, all former nodes are removed unless --keep-workers is given, and the command waits until the volumes are restored and the services run. Exit codes: 4 a service cannot start; 5 timed out."
         })
 public final class RestoreClusterCommand implements Callable<Integer> {
     private final CommandContext context;
@@ -60,7 +66,10 @@ public final class RestoreClusterCommand implements Callable<Integer> {
                     "Manager in the backup that this node replaces (default: the manager on which the backup was taken)")
     private String node = "";
 
-    @Parameters(paramLabel = "FILE", description = "Backup file to restore")
+    @Mixin
+    private final RepositoryRestoreOptions repository = new RepositoryRestoreOptions();
+
+    @Parameters(arity = "0..1", paramLabel = "FILE", description = "Backup file to restore")
     private String file = "";
 
     public RestoreClusterCommand(CommandContext context) {
@@ -69,6 +78,10 @@ public final class RestoreClusterCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
+        repository.check(!file.isEmpty());
+        if (file.isEmpty()) {
+            return fromRepository().number();
+        }
         try (var backup = open()) {
             var secret = passphrase.read(context, false);
             try (var reached = daemon.reach(context)) {
@@ -79,6 +92,44 @@ public final class RestoreClusterCommand implements Callable<Integer> {
             throw unreadable(failure);
         }
         return ExitCode.SUCCESS.number();
+    }
+
+    private ExitCode fromRepository() throws Exception {
+        var source = repository.read(context, passphrase);
+        try (var reached = daemon.reach(context)) {
+            context.printNotice("Downloading the cluster state and the stored images");
+            var restored = restore(reached.client(), source);
+            printResult(restored);
+            context.printLine(
+                    "To add a manager to this swarm, run 'stackctl swarm join-token manager' and follow the instructions.");
+            context.terminal().flush();
+            if (repository.detach) {
+                context.printNotice(RestoreWait.CONTINUES);
+                return ExitCode.SUCCESS;
+            }
+            return new RestoreWait(context, reached.client(), restored.label().takenAt(), repository.timeout).run();
+        }
+    }
+
+    private DisasterRecoveryClient.Restored restore(ClusterClient client, DisasterRecoveryClient.FromRepository source)
+            throws Exception {
+        var status = client.status();
+        try {
+            return client.disaster()
+                    .restore(
+                            new DisasterRecoveryClient.Restore(source.access().passphrase(), advertise, listen, node),
+                            source);
+        } catch (ClusterException failure) {
+            // An older daemon ignores the repository, and complains about an empty file.
+            var build = new Build(status.version(), status.commit());
+            throw build.agrees(Build.THIS)
+                    ? failure
+                    : new ClusterException(
+                            failure.reason(),
+                            failure.getMessage() + "\nThe daemon is version " + build + ", and this CLI is "
+                                    + Build.THIS + ". If the daemon predates --repository, upgrade it.",
+                            failure.details());
+        }
     }
 
     private InputStream open() throws CommandException {
@@ -99,7 +150,13 @@ public final class RestoreClusterCommand implements Callable<Integer> {
                 + label.revision() + "): " + BackupClusterCommand.contents(label) + ".");
         context.printLine("Current node (" + restored.node() + ") is its only manager.");
         context.printLine("");
-        RemovedManagersNotice.printNotice(context, restored.dropped());
+        if (!file.isEmpty()) {
+            RemovedManagersNotice.printNotice(context, restored.dropped());
+        } else if (!restored.dropped().isEmpty()) {
+            // After a drill these nodes still run the original cluster, so they must not be told to leave it.
+            context.printNotice("Not part of the restored cluster: " + String.join(", ", restored.dropped()));
+        }
+        restored.warnings().forEach(warning -> context.printNotice("warning: " + warning));
         JoinTokenCommand.printJoin(context, Node.Role.WORKER, restored.workerToken());
         if (!restored.unlockKey().isEmpty()) {
             context.printLine("Autolock was enabled when the backup was taken, so it is enabled on this manager.");

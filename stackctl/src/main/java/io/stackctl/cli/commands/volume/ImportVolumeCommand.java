@@ -5,6 +5,7 @@ import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.ExitCode;
 import io.stackctl.cli.framework.FileErrors;
+import io.stackctl.cli.transfer.TransferProgress;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PushbackInputStream;

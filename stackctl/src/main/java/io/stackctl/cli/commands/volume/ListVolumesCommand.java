@@ -1,9 +1,12 @@
 package io.stackctl.cli.commands.volume;
 
+import io.stackctl.cli.client.state.BackupOverview;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.ExitCode;
 import io.stackctl.cli.framework.FilterOption;
 import io.stackctl.cli.framework.ListOptions;
+import io.stackctl.cli.listing.Cells;
+import java.util.HashMap;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -38,7 +41,16 @@ public final class ListVolumesCommand implements Callable<Integer> {
         var listing = list.listing(VolumeRows.LAYOUT);
         try (var client = context.connect()) {
             var listed = client.volumes().list(List.of(), !list.namesOnly());
-            context.print(listing.print(VolumeRows.of(listed.volumes(), filters, list.namesOnly())));
+            var backups =
+                    list.namesOnly() ? BackupOverview.NONE : client.backups().describeIfSupported();
+            var ages = new HashMap<String, String>();
+            backups.lastByVolume()
+                    .forEach((volume, last) -> ages.put(
+                            volume,
+                            last.map(at -> Cells.ago(at, context.clock().instant()))
+                                    .orElse("never")));
+            var rows = VolumeRows.of(listed.volumes(), filters, list.namesOnly(), ages);
+            context.print((ages.isEmpty() ? listing : list.listing(VolumeRows.WITH_BACKUPS)).print(rows));
             Copies.warn(context, listed);
         }
         return ExitCode.SUCCESS.number();

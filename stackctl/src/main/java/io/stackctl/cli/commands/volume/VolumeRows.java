@@ -37,7 +37,13 @@ public final class VolumeRows {
             "Mountpoint",
             "MOUNTPOINT",
             "Labels",
-            "LABELS");
+            "LABELS",
+            "LastBackup",
+            "LAST BACKUP");
+
+    /** For a cluster that backs up volumes. */
+    static final Layout WITH_BACKUPS =
+            new Layout(LAYOUT.table() + "\t{{.LastBackup}}", LAYOUT.quiet(), LAYOUT.raw(), LAYOUT.headers());
 
     private static final List<String> STATUSES =
             List.of("current", "old", "incomplete", "moving", "receiving", "untracked");
@@ -52,13 +58,15 @@ public final class VolumeRows {
     }
 
     /** {@code oncePerVolume} keeps only the first matching copy, for a list of names. */
-    public static List<Value.Struct> of(List<VolumeState> volumes, Filters filters, boolean oncePerVolume) {
+    public static List<Value.Struct> of(
+            List<VolumeState> volumes, Filters filters, boolean oncePerVolume, Map<String, String> backupAges) {
         return volumes.stream()
                 .sorted(NaturalOrder.by(VolumeState::name))
                 .flatMap(volume -> copies(volume).stream()
                         .filter(copy -> fits(volume, copy, filters))
                         .limit(oncePerVolume ? 1 : Long.MAX_VALUE)
-                        .map(copy -> row(volume, copy)))
+                        .map(copy ->
+                                row(volume, copy, copy.isCurrent() ? backupAges.getOrDefault(volume.name(), "") : "")))
                 .toList();
     }
 
@@ -86,7 +94,7 @@ public final class VolumeRows {
         return List.of("old", "incomplete").contains(copy.status()) ? List.of() : volume.services();
     }
 
-    private static Value.Struct row(VolumeState volume, VolumeState.Copy copy) {
+    private static Value.Struct row(VolumeState volume, VolumeState.Copy copy, String backupAge) {
         return new RowBuilder()
                 .put("Name", volume.name())
                 .put("Node", copy.hostname())
@@ -95,6 +103,7 @@ public final class VolumeRows {
                 .put("Size", size(copy))
                 .put("Services", String.join(",", services(volume, copy)))
                 .put("Stack", volume.stack())
+                .put("LastBackup", backupAge)
                 .put("Driver", copy.driver())
                 .put(
                         "Mountpoint",

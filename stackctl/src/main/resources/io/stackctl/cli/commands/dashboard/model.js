@@ -73,6 +73,8 @@ export function indexCluster(snapshot) {
     services,
     stacks,
     tasks: snapshot.tasks,
+    backupProblems: snapshot.backupProblems.map(backup => ({ ...backup, health: { level: 'warning', state: backup.state } })),
+    volumeBackup: lookup(snapshot.volumeBackups, 'name'),
     readOnly: snapshot.readOnly,
     node: lookup(nodes, 'id'),
     service: lookup(services, 'name'),

@@ -1,4 +1,4 @@
-// Cards for the services and nodes that need attention: what is wrong, why, and what to do.
+// Cards for the services, nodes and backups that need attention: what is wrong, why, and what to do.
 import { ActionButton, abort, promote, resume, rollBack } from '../actions.js';
 import { Fragment, h, useState } from '../dom.js';
 import { count, join, withoutColors } from '../format.js';
@@ -92,12 +92,20 @@ export const NodeProblem = ({ node }) => h('article.card.problem', { class: node
     h(Since, { at: node.health.since }))),
   node.health.reason && h('div.body', h('p.reason', node.health.reason)));
 
-export function Problems({ services = [], nodes = [] }) {
+const BackupProblem = ({ backup }) => h('article.card.problem', { class: backup.health.level, 'aria-label': backup.name },
+  h('header', h('div.title',
+    h('h3.sentence', backup.name),
+    h(Badge, { health: backup.health }),
+    h('span.faint', backup.last ? ['last succeeded ', h(Time, { at: backup.last })] : 'never succeeded'))),
+  h('div.body', h('p.reason', backup.reason)));
+
+export function Problems({ services = [], nodes = [], backups = [] }) {
   const [all, setAll] = useState(false);
   // A failed node comes first, because it often explains the services below it.
   const cards = [
     ...nodes.filter(needsAttention).map(node => h(NodeProblem, { key: node.id, node })),
     ...services.filter(needsAttention).sort(troubleFirst).map(service => h(ServiceProblem, { key: service.id, service })),
+    ...backups.map(backup => h(BackupProblem, { key: backup.id, backup })),
   ];
   const shown = all ? cards : cards.slice(0, FIRST_CARDS);
   return cards.length > 0 && h('section.column', { 'aria-label': 'Needs attention' },

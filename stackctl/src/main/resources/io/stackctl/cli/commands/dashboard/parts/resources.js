@@ -1,6 +1,7 @@
 // The volumes, networks and schedules of a stack, service or node.
 import { Fragment, h } from '../dom.js';
 import { dateTime, join } from '../format.js';
+import { useCluster } from '../model.js';
 import { useQuery } from '../server.js';
 import { Badge, Loaded, NodeLink, Panel, ServiceLink, Table, Time, commaSeparated } from './basics.js';
 
@@ -14,9 +15,12 @@ function Copy({ copy }) {
   return h('span', h(NodeLink, { id: copy.node, name: copy.hostname }), join(...remark) && h('span.tag', join(...remark)));
 }
 
+const lastBackup = backup => (backup?.last ? h(Time, { at: backup.last }) : 'never');
+
 /** `belongs` selects the volumes to show. */
 export function Volumes({ belongs }) {
   const query = useQuery('volumes', {}, { every: POLL_MILLIS });
+  const { volumeBackup } = useCluster();
   return h(Panel, { title: 'Volumes' }, h(Loaded, { query }, ({ volumes, warnings }) => h(Fragment,
     h(Table, {
       rows: volumes.filter(belongs),
@@ -26,7 +30,8 @@ export function Volumes({ belongs }) {
         { title: 'Volume', kind: 'name', cell: volume => volume.name },
         { title: 'Stored on', cell: volume => (volume.copies.length ? commaSeparated(volume.copies.map(copy => h(Copy, { copy }))) : 'not created yet') },
         { title: 'Used by', cell: volume => serviceLinks(volume.services) },
-      ],
+        volumes.some(({ name }) => volumeBackup(name)) && { title: 'Last backup', cell: ({ name }) => lastBackup(volumeBackup(name)) },
+      ].filter(Boolean),
     }),
     warnings.map(warning => h('p.footnote', warning)))));
 }

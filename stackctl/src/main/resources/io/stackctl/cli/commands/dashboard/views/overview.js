@@ -9,8 +9,8 @@ import { HealthBar, ServiceTable, healthSummary } from '../parts/services.js';
 import { useUsage } from '../parts/usage.js';
 import { stackUrl } from '../routes.js';
 
-function headline({ services, nodes }) {
-  const troubled = [[services, 'service'], [nodes, 'node']]
+function headline({ services, nodes, backupProblems }) {
+  const troubled = [[services, 'service'], [nodes, 'node'], [backupProblems, 'backup']]
     .map(([items, noun]) => [items.filter(needsAttention).length, noun])
     .filter(([number]) => number);
   if (troubled.length) {
@@ -62,7 +62,11 @@ export function Overview() {
         value: filter,
         onInput: event => setFilter(event.target.value),
       })),
-    h(Problems, { services: stacks.flatMap(({ services }) => services), nodes: cluster.nodes.filter(node => matches(node.name)) }),
+    h(Problems, {
+      services: stacks.flatMap(({ services }) => services),
+      nodes: cluster.nodes.filter(node => matches(node.name)),
+      backups: cluster.backupProblems.filter(backup => matches(backup.name)),
+    }),
     !cluster.stacks.length && h(NothingDeployed),
     stacks.length > 0 && h('h2.section', 'Stacks'),
     stacks.map(({ stack, services }) => h(StackCard, { key: stack.name, stack, services, usage })),

@@ -1,19 +1,18 @@
-package io.stackctl.cli.commands.volume;
+package io.stackctl.cli.transfer;
 
 import io.stackctl.cli.client.VolumeClient;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.framework.CommandContext;
-import io.stackctl.cli.transfer.TransferLine;
 
 /** Prints a transfer's progress to stderr: one updating line on a terminal, otherwise a line every few seconds. */
-final class TransferProgress implements VolumeClient.Progress, AutoCloseable {
+public final class TransferProgress implements VolumeClient.Progress, AutoCloseable {
     private final TransferLine line;
     private final long size;
     private boolean stepped;
     private boolean committed;
 
     /** {@code size}: the total if only the client knows it, otherwise 0. */
-    TransferProgress(CommandContext context, boolean quiet, long size) {
+    public TransferProgress(CommandContext context, boolean quiet, long size) {
         this.line = new TransferLine(context, quiet);
         this.size = size;
     }
@@ -41,7 +40,7 @@ final class TransferProgress implements VolumeClient.Progress, AutoCloseable {
     }
 
     /** Adds what a failure in the middle of an import or a move means for the data. */
-    ClusterException explained(ClusterException failure, String volume) {
+    public ClusterException explained(ClusterException failure, String volume) {
         if (!stepped || committed) {
             return failure;
         }

@@ -1,4 +1,4 @@
-package io.stackctl.cli.commands.swarm;
+package io.stackctl.cli.commands.backup;
 
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
  * Reads a backup passphrase from a file, a systemd credential or a terminal prompt. It is never taken from the command
  * line, which every user on the host can read.
  */
-final class PassphraseOption {
+public final class PassphraseOption {
     private static final String CREDENTIALS = "CREDENTIALS_DIRECTORY";
     private static final String CREDENTIAL = "stackctl-backup-passphrase";
 
@@ -28,7 +28,7 @@ final class PassphraseOption {
     private String file = "";
 
     /** {@code twice} asks for confirmation, to catch typos in a new passphrase. */
-    String read(CommandContext context, boolean twice) throws CommandException {
+    public String read(CommandContext context, boolean twice) throws CommandException {
         var text = given(context);
         var passphrase = text.isPresent() ? text.get() : prompt(context, twice);
         if (passphrase.length() < Limits.PASSPHRASE_LEAST) {

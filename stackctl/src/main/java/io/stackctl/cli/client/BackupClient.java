@@ -1,0 +1,261 @@
+package io.stackctl.cli.client;
+
+import io.grpc.Channel;
+import io.grpc.StatusException;
+import io.grpc.stub.BlockingClientCall;
+import io.stackctl.backup.BackupSnapshot;
+import io.stackctl.cli.client.VolumeClient.Progress;
+import io.stackctl.cli.client.call.Calls;
+import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.client.connection.ClusterException.Reason;
+import io.stackctl.cli.client.connection.Limits;
+import io.stackctl.cli.client.state.BackupOverview;
+import io.stackctl.cluster.BackupRepository;
+import io.stackctl.cluster.BackupStatus;
+import io.stackctl.wire.BackupCodec;
+import io.stackctl.wire.Pairs;
+import io.stackctl.wire.proto.AddBackupRepositoryRequest;
+import io.stackctl.wire.proto.BackupSelector;
+import io.stackctl.wire.proto.BackupsGrpc;
+import io.stackctl.wire.proto.CancelRestoreRequest;
+import io.stackctl.wire.proto.CreateBackupRequest;
+import io.stackctl.wire.proto.DescribeBackupsRequest;
+import io.stackctl.wire.proto.PruneBackupsRequest;
+import io.stackctl.wire.proto.RemoveBackupRepositoryRequest;
+import io.stackctl.wire.proto.ResticAccess;
+import io.stackctl.wire.proto.RestoreBackupRequest;
+import io.stackctl.wire.proto.UpdateBackupRepositoryRequest;
+import io.stackctl.wire.proto.VolumeProgress;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/** Backups in restic repositories. The calls that open a repository may take hours, so they have no deadline and are not retried. */
+public final class BackupClient {
+    private final Channel channel;
+
+    /** What opens a repository. {@code caCertificate} is PEM, or empty for the host's roots. */
+    public record Access(String location, String passphrase, Map<String, String> credentials, String caCertificate) {
+        ResticAccess toMessage() {
+            return ResticAccess.newBuilder()
+                    .setLocation(location)
+                    .setPassword(passphrase)
+                    .addAllEnvironment(Pairs.toMessages(credentials))
+                    .setCaCertificate(caCertificate)
+                    .build();
+        }
+
+        /** Even the location may contain a password. */
+        @Override
+        public String toString() {
+            return "Access";
+        }
+    }
+
+    /** Selects snapshots. An empty component selects all. */
+    public record Selector(
+            String target, String repository, String id, Optional<Instant> at, String cluster, String node) {
+        /** Reads the target as an ID instead. */
+        public Selector targetAsId() {
+            return new Selector("", repository, target, at, cluster, node);
+        }
+
+        BackupSelector toMessage() {
+            var message = BackupSelector.newBuilder()
+                    .setTarget(target)
+                    .setRepository(repository)
+                    .setId(id)
+                    .setCluster(cluster)
+                    .setNode(node);
+            at.ifPresent(time -> message.setAt(BackupCodec.toMessage(time)));
+            return message.build();
+        }
+    }
+
+    /** {@code node} and {@code asStack} may be empty. */
+    public record Restore(Selector backup, String node, String asStack, boolean detach) {}
+
+    BackupClient(Channel channel) {
+        this.channel = channel;
+    }
+
+    public void addRepository(
+            String name,
+            Access access,
+            BackupRepository.Mode mode,
+            Optional<String> defaultPolicy,
+            boolean replace,
+            Progress progress)
+            throws ClusterException, InterruptedException {
+        var request = AddBackupRepositoryRequest.newBuilder()
+                .setName(name)
+                .setAccess(access.toMessage())
+                .setMode(BackupCodec.toMessage(mode))
+                .setReplace(replace);
+        defaultPolicy.ifPresent(request::setDefaultPolicy);
+        var _ = result(streams().addBackupRepository(request.build()), progress).orElseThrow(BackupClient::unconfirmed);
+    }
+
+    /** An absent setting keeps its value. An empty string removes the default policy. */
+    public void updateRepository(String name, Optional<BackupRepository.Mode> mode, Optional<String> defaultPolicy)
+            throws ClusterException, InterruptedException {
+        var request = UpdateBackupRepositoryRequest.newBuilder()
+                .setRequestId(UUID.randomUUID().toString())
+                .setName(name);
+        mode.ifPresent(other -> request.setMode(BackupCodec.toMessage(other)));
+        defaultPolicy.ifPresent(request::setDefaultPolicy);
+        Calls.retried(() -> stub().updateBackupRepository(request.build()));
+    }
+
+    public void removeRepository(String name) throws ClusterException, InterruptedException {
+        var request = RemoveBackupRepositoryRequest.newBuilder()
+                .setRequestId(UUID.randomUUID().toString())
+                .setName(name)
+                .build();
+        Calls.retried(() -> stub().removeBackupRepository(request));
+    }
+
+    public BackupOverview describe() throws ClusterException, InterruptedException {
+        return Calls.retried(() -> {
+            var reply = stub().describeBackups(DescribeBackupsRequest.getDefaultInstance());
+            var repositories = new ArrayList<BackupRepository>();
+            for (var message : reply.getRepositoriesList()) {
+                repositories.add(BackupCodec.read(message));
+            }
+            var statuses = new ArrayList<BackupStatus>();
+            for (var message : reply.getStatusesList()) {
+                statuses.add(BackupCodec.read(message));
+            }
+            return new BackupOverview(
+                    repositories,
+                    statuses,
+                    reply.getRestoresList().stream()
+                            .map(restore -> new BackupOverview.Restore(
+                                    restore.getVolume(), restore.getNode(), restore.getError(), restore.getNoBackup()))
+                            .toList());
+        });
+    }
+
+    /** A manager that predates backups lacks the call, and has none. */
+    public BackupOverview describeIfSupported() throws ClusterException, InterruptedException {
+        try {
+            return describe();
+        } catch (ClusterException failure) {
+            if (failure.reason() != Reason.NO_CLUSTER) {
+                throw failure;
+            }
+            return BackupOverview.NONE;
+        }
+    }
+
+    /** Oldest first. {@code warnings} receives one for each repository that could not be read. */
+    public List<BackupSnapshot> list(Selector selector, Consumer<String> warnings)
+            throws ClusterException, InterruptedException {
+        var call = streams().listBackups(selector.toMessage());
+        try {
+            var snapshots = new ArrayList<BackupSnapshot>();
+            for (var part = call.read(); part != null; part = call.read()) {
+                if (part.hasWarning()) {
+                    warnings.accept(part.getWarning());
+                } else {
+                    var listed = part.getSnapshot();
+                    BackupSnapshot.read(listed.getRepository(), listed.getId(), listed.getTagsList())
+                            .ifPresent(snapshots::add);
+                }
+            }
+            return snapshots;
+        } catch (StatusException failure) {
+            throw Calls.of(failure);
+        } finally {
+            call.cancel("the listing has ended", null);
+        }
+    }
+
+    /** Backs up the target and the cluster state, and returns the backup's ID. */
+    public String create(String target, String repository, Progress progress)
+            throws ClusterException, InterruptedException {
+        var request = CreateBackupRequest.newBuilder()
+                .setTarget(target)
+                .setRepository(repository)
+                .setClusterState(true);
+        return result(streams().createBackup(request.build()), progress).orElseThrow(BackupClient::unconfirmed);
+    }
+
+    /** Returns the backup's ID, or empty if the stack has nothing to save. */
+    public Optional<String> createIfAny(String stack, Progress progress) throws ClusterException, InterruptedException {
+        return result(
+                streams()
+                        .createBackup(CreateBackupRequest.newBuilder()
+                                .setTarget(stack)
+                                .setIfAny(true)
+                                .build()),
+                progress);
+    }
+
+    public void verify(Selector selector, Progress progress) throws ClusterException, InterruptedException {
+        VolumeClient.follow(streams().verifyBackup(selector.toMessage()), progress);
+    }
+
+    /** A dry run reports one step for each volume. */
+    public void restore(Restore restore, boolean dryRun, Progress progress)
+            throws ClusterException, InterruptedException {
+        var request = RestoreBackupRequest.newBuilder()
+                .setBackup(restore.backup().toMessage())
+                .setNode(restore.node())
+                .setAsStack(restore.asStack())
+                .setDetach(restore.detach())
+                .setDryRun(dryRun);
+        VolumeClient.follow(streams().restoreBackup(request.build()), progress);
+    }
+
+    public void cancelRestore(String target) throws ClusterException, InterruptedException {
+        var request = CancelRestoreRequest.newBuilder()
+                .setRequestId(UUID.randomUUID().toString())
+                .setTarget(target)
+                .build();
+        Calls.retried(() -> stub().cancelRestore(request));
+    }
+
+    /** The dump is complete and verified when this method returns. */
+    public void export(Selector selector, OutputStream dump, Progress progress)
+            throws ClusterException, IOException, InterruptedException {
+        VolumeClient.download(streams().exportDump(selector.toMessage()), dump, progress);
+    }
+
+    public void prune(String repository, Progress progress) throws ClusterException, InterruptedException {
+        VolumeClient.follow(
+                streams()
+                        .pruneBackups(PruneBackupsRequest.newBuilder()
+                                .setRepository(repository)
+                                .build()),
+                progress);
+    }
+
+    /** Returns the text of {@code committed} instead of reporting it. */
+    private static Optional<String> result(BlockingClientCall<?, VolumeProgress> call, Progress progress)
+            throws ClusterException, InterruptedException {
+        var committed = new ArrayList<String>();
+        VolumeClient.follow(call, progress, committed::add);
+        return committed.stream().findFirst();
+    }
+
+    private static ClusterException unconfirmed() {
+        return new ClusterException(
+                Reason.OTHER, "the manager did not confirm the request; check its log for the cause");
+    }
+
+    private BackupsGrpc.BackupsBlockingV2Stub streams() {
+        return BackupsGrpc.newBlockingV2Stub(channel);
+    }
+
+    private BackupsGrpc.BackupsBlockingStub stub() {
+        return BackupsGrpc.newBlockingStub(channel).withDeadlineAfter(Limits.CALL.toMillis(), TimeUnit.MILLISECONDS);
+    }
+}

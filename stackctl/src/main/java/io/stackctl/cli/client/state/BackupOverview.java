@@ -1,0 +1,57 @@
+package io.stackctl.cli.client.state;
+
+import io.stackctl.cluster.BackupRepository;
+import io.stackctl.cluster.BackupStatus;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BinaryOperator;
+
+/** What the cluster state records about backups. */
+public record BackupOverview(List<BackupRepository> repositories, List<BackupStatus> statuses, List<Restore> restores) {
+    public static final BackupOverview NONE = new BackupOverview(List.of(), List.of(), List.of());
+
+    /**
+     * An unfinished restore.
+     *
+     * @param node the host name of the node that the data was on
+     * @param error empty while the restore makes progress
+     * @param noBackup whether there is nothing to restore, so that only an operator can end the wait
+     */
+    public record Restore(String volume, String node, String error, boolean noBackup) {
+        public boolean stalled() {
+            return noBackup || !error.isEmpty();
+        }
+
+        public String text() {
+            return "the restore of volume " + volume + " from node " + node
+                    + (stalled()
+                            ? " is waiting: " + (error.isEmpty() ? "it has no backup" : error)
+                            : " is in progress");
+        }
+    }
+
+    public Optional<BackupRepository> repository(String name) {
+        return repositories.stream()
+                .filter(repository -> repository.name().equals(name))
+                .findFirst();
+    }
+
+    /**
+     * The last good backup of each volume that has a status: that of its least recently saved copy, in any repository.
+     * It is empty if a copy has none.
+     */
+    public Map<String, Optional<Instant>> lastByVolume() {
+        var copies = new HashMap<BackupStatus.Subject, Optional<Instant>>();
+        Comparator<Optional<Instant>> byTime = Comparator.comparing(time -> time.orElse(Instant.MIN));
+        statuses.stream()
+                .filter(status -> status.subject().kind() == BackupStatus.Kind.VOLUME)
+                .forEach(status -> copies.merge(status.subject(), status.lastSuccess(), BinaryOperator.maxBy(byTime)));
+        var volumes = new HashMap<String, Optional<Instant>>();
+        copies.forEach((copy, time) -> volumes.merge(copy.name(), time, BinaryOperator.minBy(byTime)));
+        return volumes;
+    }
+}

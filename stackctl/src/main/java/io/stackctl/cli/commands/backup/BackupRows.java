@@ -1,0 +1,150 @@
+package io.stackctl.cli.commands.backup;
+
+import io.stackctl.backup.BackupSnapshot;
+import io.stackctl.cli.client.state.BackupOverview;
+import io.stackctl.cli.listing.Cells;
+import io.stackctl.cli.listing.RowBuilder;
+import io.stackctl.cli.output.Layout;
+import io.stackctl.cluster.BackupRepository;
+import io.stackctl.cluster.BackupStatus;
+import io.stackctl.template.TerminalText;
+import io.stackctl.template.Value;
+import io.stackctl.text.ByteSizes;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.stream.Collectors;
+
+/** The rows of the {@code backup} listings. */
+final class BackupRows {
+    static final Layout REPOSITORIES = Layout.of(
+            "{{.Name}}\t{{.Location}}\t{{.Mode}}\t{{.DefaultPolicy}}",
+            "{{.Name}}",
+            "name: {{.Name}}\nlocation: {{.Location}}\nmode: {{.Mode}}\n",
+            "Name",
+            "NAME",
+            "Location",
+            "LOCATION",
+            "Mode",
+            "MODE",
+            "DefaultPolicy",
+            "DEFAULT POLICY",
+            "ID",
+            "ID");
+
+    static final Layout SNAPSHOTS = Layout.of(
+            "{{.ID}}\t{{.Snapshot}}\t{{.Time}}\t{{.Kind}}\t{{.Name}}\t{{.Node}}\t{{.Size}}\t{{.Repository}}",
+            "{{.ID}}",
+            "id: {{.ID}}\nsnapshot: {{.Snapshot}}\ntime: {{.Time}}\n",
+            "ID",
+            "ID",
+            "Snapshot",
+            "SNAPSHOT",
+            "Time",
+            "TIME",
+            "Kind",
+            "KIND",
+            "Name",
+            "NAME",
+            "Node",
+            "NODE",
+            "Size",
+            "SIZE",
+            "Repository",
+            "REPOSITORY",
+            "Cluster",
+            "CLUSTER");
+
+    static final Layout STATUSES = Layout.of(
+            "{{.Name}}\t{{.Kind}}\t{{.Copy}}\t{{.Repository}}\t{{.Schedule}}\t{{.LastGood}}\t{{.Next}}\t{{.Error}}",
+            "{{.Name}}",
+            "name: {{.Name}}\nkind: {{.Kind}}\ncopy: {{.Copy}}\n",
+            "Name",
+            "NAME",
+            "Kind",
+            "KIND",
+            "Copy",
+            "COPY",
+            "Repository",
+            "REPOSITORY",
+            "Schedule",
+            "SCHEDULE",
+            "LastGood",
+            "LAST GOOD",
+            "Next",
+            "NEXT",
+            "Error",
+            "ERROR",
+            "Stack",
+            "STACK",
+            "LastGoodAt",
+            "LAST GOOD AT");
+
+    private BackupRows() {}
+
+    static Value.Struct of(BackupRepository repository) {
+        return new RowBuilder()
+                .put("Name", repository.name())
+                .put("ID", repository.id())
+                .put("Location", repository.location())
+                .put("Mode", repository.mode().text())
+                .put("DefaultPolicy", repository.defaultPolicy().orElse(""))
+                .row();
+    }
+
+    /** Any writer can set tags, and a line break in one must not add a line to the output of {@code --quiet} or a template. */
+    static Value.Struct of(BackupSnapshot snapshot) {
+        return new RowBuilder()
+                .put("ID", TerminalText.singleLine(snapshot.backup()))
+                .put("Snapshot", snapshot.shortId())
+                .put("Time", time(snapshot.time()))
+                .put("Kind", snapshot.kind().text() + (snapshot.live() ? " (live)" : ""))
+                .put(
+                        "Name",
+                        snapshot.subjects().stream()
+                                .map(BackupStatus.Subject::name)
+                                .distinct()
+                                .collect(Collectors.joining(",")))
+                .put("Node", TerminalText.singleLine(snapshot.node()))
+                .put("Size", ByteSizes.rounded(snapshot.size(), 1))
+                .put("Repository", snapshot.repository())
+                .put("Cluster", TerminalText.singleLine(snapshot.cluster()))
+                .row();
+    }
+
+    static Value.Struct of(BackupStatus status, Instant now) {
+        return new RowBuilder()
+                .put("Name", status.subject().name())
+                .put("Kind", status.subject().kind().text())
+                .put("Copy", status.subject().copy())
+                .put("Repository", status.repository())
+                .put("Stack", status.stack())
+                .put("Schedule", status.schedule())
+                .put(
+                        "LastGood",
+                        status.lastSuccess().map(at -> Cells.ago(at, now)).orElse("never"))
+                .put("LastGoodAt", status.lastSuccess().map(BackupRows::time).orElse(""))
+                .put("Next", status.due().map(BackupRows::time).orElse(""))
+                .put(
+                        "Error",
+                        status.failure()
+                                .map(BackupStatus.Failure::error)
+                                .orElse(status.problem(now).isPresent() ? "overdue" : ""))
+                .row();
+    }
+
+    /** A row of {@link #STATUSES}. */
+    static Value.Struct of(BackupOverview.Restore restore) {
+        var row = new RowBuilder();
+        STATUSES.headers().keySet().forEach(field -> row.put(field, ""));
+        return row.put("Name", restore.volume())
+                .put("Kind", "restore")
+                .put("Copy", restore.node())
+                .put("Next", restore.stalled() ? "waiting" : "in progress")
+                .put("Error", restore.noBackup() && restore.error().isEmpty() ? "no backup" : restore.error())
+                .row();
+    }
+
+    static String time(Instant at) {
+        return at.truncatedTo(ChronoUnit.SECONDS).toString();
+    }
+}

@@ -1,0 +1,5 @@
+/** The {@code backup} commands. */
+@NullMarked
+package io.stackctl.cli.commands.backup;
+
+import org.jspecify.annotations.NullMarked;

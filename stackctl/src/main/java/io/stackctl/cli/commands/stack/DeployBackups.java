@@ -1,0 +1,71 @@
+package io.stackctl.cli.commands.stack;
+
+import io.stackctl.cli.client.ClusterClient;
+import io.stackctl.cli.client.Requests;
+import io.stackctl.cli.client.VolumeClient;
+import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cluster.BackupRepository;
+import io.stackctl.spec.StackSpec;
+import io.stackctl.spec.backup.BackupPolicy;
+import java.util.Optional;
+
+/** The part of a deploy that concerns backups. */
+final class DeployBackups {
+    private DeployBackups() {}
+
+    /** Backs up the stack as it runs now, and returns the request with the backup's ID in its message. */
+    static Requests.Deploy take(ClusterClient client, Requests.Deploy request, VolumeClient.Progress progress)
+            throws ClusterException, InterruptedException {
+        try {
+            var id = client.backups().createIfAny(request.stack().name(), progress);
+            progress.step(id.map(taken -> "saved backup " + taken).orElse("nothing to back up"));
+            return id.map(taken -> request.withMessage((request.message() + " (backup " + taken + ")").strip()))
+                    .orElse(request);
+        } catch (ClusterException failure) {
+            throw new ClusterException(
+                    failure.reason(),
+                    "nothing was deployed, because the backup failed: " + failure.getMessage(),
+                    failure.details());
+        }
+    }
+
+    static void warnOfMissingRepositories(CommandContext context, ClusterClient client, StackSpec stack)
+            throws InterruptedException {
+        var wanted = stack.services().stream()
+                .flatMap(service -> service.labels().entrySet().stream())
+                .filter(label -> label.getKey().equals(BackupPolicy.DUMP_LABEL)
+                        || label.getKey().startsWith(BackupPolicy.VOLUME_LABEL))
+                .flatMap(label -> policy(label.getValue()).stream())
+                .map(BackupPolicy::repository)
+                .distinct()
+                .toList();
+        if (wanted.isEmpty()) {
+            return;
+        }
+        try {
+            var writable = client.backups().describe().repositories().stream()
+                    .filter(repository -> repository.mode() != BackupRepository.Mode.READ_ONLY)
+                    .map(BackupRepository::name)
+                    .toList();
+            for (var name : wanted) {
+                if (!name.map(writable::contains).orElse(!writable.isEmpty())) {
+                    context.printNotice("WARNING: x-backup has no effect until the cluster has a writable repository"
+                            + name.map(" named "::concat).orElse("")
+                            + "; add one with: stackctl backup repository add");
+                }
+            }
+        } catch (ClusterException failure) {
+            context.printNotice("WARNING: x-backup may have no effect: " + failure.getMessage());
+        }
+    }
+
+    /** Empty for {@link BackupPolicy#OFF}, and for an invalid label that was written by hand. */
+    private static Optional<BackupPolicy> policy(String label) {
+        try {
+            return Optional.of(BackupPolicy.parse(label));
+        } catch (IllegalArgumentException _) {
+            return Optional.empty();
+        }
+    }
+}

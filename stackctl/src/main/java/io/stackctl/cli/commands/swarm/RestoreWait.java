@@ -1,0 +1,143 @@
+package io.stackctl.cli.commands.swarm;
+
+import io.stackctl.cli.client.ClusterClient;
+import io.stackctl.cli.client.connection.ClusterException;
+import io.stackctl.cli.client.state.BackupOverview;
+import io.stackctl.cli.client.state.ServiceState;
+import io.stackctl.cli.framework.CommandContext;
+import io.stackctl.cli.framework.ExitCode;
+import io.stackctl.cli.framework.Interruption;
+import io.stackctl.cli.framework.Limits;
+import io.stackctl.cli.output.Durations;
+import io.stackctl.cli.progress.ServiceHealth;
+import io.stackctl.cli.progress.Verdict;
+import io.stackctl.cli.wait.Countdown;
+import io.stackctl.cluster.Node;
+import io.stackctl.cluster.Phase;
+import io.stackctl.volume.VolumeMount;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Waits until a cluster that was restored from a repository has its volumes and runs its services. */
+final class RestoreWait {
+    static final String CONTINUES =
+            "The restore continues in the cluster. Follow it with: stackctl backup status, and stackctl service ls";
+
+    private static final Duration POLL = Duration.ofMillis(500);
+
+    /** How long a task status from the backup is distrusted. By then its node has corrected it, or is down. */
+    private static final Duration STATUS_REFRESH = Duration.ofMinutes(1);
+
+    private final CommandContext context;
+    private final ClusterClient client;
+    private final Instant takenAt;
+    private final Optional<Duration> timeout;
+    private final Countdown refresh = new Countdown(Optional.of(STATUS_REFRESH));
+    private Countdown countdown;
+    private Set<String> printed = Set.of();
+
+    RestoreWait(CommandContext context, ClusterClient client, Instant takenAt, Optional<Duration> timeout) {
+        this.context = context;
+        this.client = client;
+        this.takenAt = takenAt;
+        this.timeout = timeout;
+        this.countdown = new Countdown(Optional.of(timeout.orElse(Limits.WAIT)).filter(Duration::isPositive));
+    }
+
+    ExitCode run() throws ClusterException, InterruptedException {
+        try (var _ = new Interruption(() -> context.printNotice("\ninterrupted. " + CONTINUES))) {
+            do {
+                try {
+                    var outcome = poll();
+                    if (outcome.isPresent()) {
+                        return outcome.get();
+                    }
+                } catch (ClusterException failure) {
+                    // Managers join during the wait, so the leader may change.
+                    if (failure.reason() != ClusterException.Reason.TRY_AGAIN
+                            && failure.reason() != ClusterException.Reason.TIMEOUT) {
+                        throw failure;
+                    }
+                    printChanges(List.of("waiting for the managers: " + failure.getMessage()));
+                }
+                Thread.sleep(countdown.atMost(POLL));
+            } while (!countdown.expired());
+        }
+        context.printNotice("timeout after " + Durations.brief(timeout.orElse(Limits.WAIT)) + ":\n  "
+                + String.join("\n  ", printed) + "\n" + CONTINUES);
+        return ExitCode.TIMEOUT;
+    }
+
+    private Optional<ExitCode> poll() throws ClusterException, InterruptedException {
+        var restores = client.backups().describe().restores();
+        if (restores.stream().allMatch(BackupOverview.Restore::noBackup)) {
+            return pollServices(restores);
+        }
+        if (timeout.isEmpty() && !restores.stream().allMatch(BackupOverview.Restore::stalled)) {
+            countdown = new Countdown(Optional.of(Limits.WAIT));
+        }
+        printChanges(restores.stream().map(BackupOverview.Restore::text).toList());
+        return Optional.empty();
+    }
+
+    private Optional<ExitCode> pollServices(List<BackupOverview.Restore> withoutBackup)
+            throws ClusterException, InterruptedException {
+        var lost = withoutBackup.stream().map(BackupOverview.Restore::volume).collect(Collectors.toSet());
+        var lines = new ArrayList<>(
+                withoutBackup.stream().map(BackupOverview.Restore::text).toList());
+        var found = client.tasks(Optional.empty(), List.of());
+        var now = context.clock().instant();
+        var failed = new ArrayList<String>();
+        boolean waiting = false;
+        for (var service : found.services()) {
+            var verdict = Verdict.ofTasks(service, found.nodes(), now);
+            if (service.service().stopped()
+                    || service.spec().mode().job()
+                    || (verdict instanceof Verdict.Converged && observed(service, found.nodes()))) {
+                continue;
+            }
+            var reason = ServiceHealth.of(service, found.nodes(), now).reason();
+            lines.add("service " + service.name() + " is not running yet" + (reason.isEmpty() ? "" : ": " + reason));
+            if (verdict instanceof Verdict.Failed
+                    || VolumeMount.of(service.spec()).stream().anyMatch(mount -> lost.contains(mount.name()))) {
+                failed.add(service.name());
+            } else {
+                waiting = true;
+            }
+        }
+        printChanges(lines);
+        if (waiting) {
+            return Optional.empty();
+        }
+        context.printNotice(
+                failed.isEmpty()
+                        ? "The restore is complete, and the services are running."
+                        : "The cluster is restored, but these services cannot start: " + String.join(", ", failed)
+                                + ". Show the causes with: stackctl doctor");
+        return Optional.of(failed.isEmpty() ? ExitCode.SUCCESS : ExitCode.FAILED);
+    }
+
+    /** The restored state lists the tasks that ran when the backup was taken. */
+    private boolean observed(ServiceState service, List<Node> nodes) {
+        var alive = service.tasks().stream()
+                .filter(task -> task.alive() && task.staying())
+                .toList();
+        return alive.stream()
+                .allMatch(task -> task.phase() != Phase.RUNNING
+                        || ((refresh.expired() || task.status().at().isAfter(takenAt))
+                                && nodes.stream()
+                                        .anyMatch(node -> node.status().state() == Node.State.READY
+                                                && task.node().equals(Optional.of(node.id())))));
+    }
+
+    private void printChanges(List<String> lines) {
+        lines.stream().filter(line -> !printed.contains(line)).forEach(context::printNotice);
+        printed = new LinkedHashSet<>(lines);
+    }
+}
