@@ -1,5 +1,6 @@
 package io.stackctl.node.agent.probe;
 
+import io.stackctl.node.backup.restic.Restic;
 import io.stackctl.node.probe.FirewallFaults;
 import io.stackctl.node.probe.ProbeLimits;
 import io.stackctl.spec.PortSpec;
@@ -47,7 +48,7 @@ public final class HostProber {
                     .setAcceptRule(FirewallFaults.ACCEPT_RULE);
             faults.closeWait().ifPresent(time -> message.setCloseWaitSeconds(time.toSeconds()));
             faults.connectionsRefused().ifPresent(message::setConnectionsRefused);
-            report.setFirewall(message);
+            report.setFirewall(message).setResticVersion(Restic.version().orElse(""));
         }
         return report.build();
     }

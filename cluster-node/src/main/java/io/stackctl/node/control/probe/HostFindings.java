@@ -19,12 +19,19 @@ final class HostFindings {
         var reports = survey.query(
                 state.nodes().values().collect(Collectors.toMap(Node::id, _ -> query)), SurveyLimits.HOSTS);
         var reply = ProbeHostsReply.newBuilder();
-        reports.forEach((node, report) -> reply.addHosts(ProbedHostMessage.newBuilder()
-                .setHostname(state.nodes().get(node).orElseThrow().description().hostname())
-                .addAllTaken(report.getTakenList().stream()
-                        .map(TakenPortMessage::getHolder)
-                        .toList())
-                .setFirewall(report.getFirewall())));
+        reports.forEach((node, report) -> {
+            var host = ProbedHostMessage.newBuilder()
+                    .setHostname(
+                            state.nodes().get(node).orElseThrow().description().hostname())
+                    .addAllTaken(report.getTakenList().stream()
+                            .map(TakenPortMessage::getHolder)
+                            .toList())
+                    .setFirewall(report.getFirewall());
+            if (report.hasResticVersion()) {
+                host.setResticVersion(report.getResticVersion());
+            }
+            reply.addHosts(host);
+        });
         if (state.settings().joinsNodes()) {
             reply.setDataPathRange(state.settings().dataPathRange().toString());
         }

@@ -4,12 +4,15 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /** A running program of the host. Closing it kills it. */
-final class Program implements AutoCloseable {
+public final class Program implements AutoCloseable {
     private static final int MESSAGE_BYTES = 8 << 10;
     private static final int LINES_REPORTED = 3;
 
@@ -21,8 +24,8 @@ final class Program implements AutoCloseable {
     private final CompletableFuture<String> messages = new CompletableFuture<>();
 
     /** How a program ended. {@code messages} is the beginning of what it printed. */
-    record Result(int code, String messages) {
-        String summary() {
+    public record Result(int code, String messages) {
+        public String summary() {
             return messages.isBlank()
                     ? "exit code " + code
                     : messages.lines()
@@ -34,21 +37,31 @@ final class Program implements AutoCloseable {
 
     /** Starts a program whose stdout is data, to be read from {@link #output}. */
     static Program producing(List<String> command) throws IOException {
-        return new Program(command, false);
+        return new Program(new ProcessBuilder(command), Map.of());
     }
 
     /** Starts a program whose stdout is part of its messages. */
-    static Program start(List<String> command) throws IOException {
-        return new Program(command, true);
+    public static Program start(List<String> command) throws IOException {
+        return new Program(new ProcessBuilder(command).redirectErrorStream(true), Map.of());
     }
 
-    private Program(List<String> command, boolean merged) throws IOException {
-        var builder = new ProcessBuilder(command).redirectErrorStream(merged);
+    /** Like {@link #producing}, but the kernel kills the program if the calling platform thread or the daemon ends. */
+    public static Program tied(List<String> command, Path directory, Map<String, String> environment)
+            throws IOException {
+        var builder = new ProcessBuilder("setpriv", "--pdeathsig", "KILL", "--").directory(directory.toFile());
+        builder.command().addAll(command);
+        var variables = new HashMap<>(environment);
+        variables.putIfAbsent("PATH", System.getenv().getOrDefault("PATH", "/usr/bin:/bin"));
+        return new Program(builder, variables);
+    }
+
+    private Program(ProcessBuilder builder, Map<String, String> environment) throws IOException {
         // Variables such as TAR_OPTIONS must not change the result, and the messages are parsed.
         builder.environment().clear();
+        builder.environment().putAll(environment);
         builder.environment().put("LC_ALL", "C");
         this.process = builder.start();
-        var stream = merged ? process.getInputStream() : process.getErrorStream();
+        var stream = builder.redirectErrorStream() ? process.getInputStream() : process.getErrorStream();
         Thread.ofPlatform().daemon().name("volume-program").start(() -> collect(stream));
     }
 
@@ -68,28 +81,28 @@ final class Program implements AutoCloseable {
     }
 
     /** The complete lines that it has printed so far. */
-    String printed() {
+    public String printed() {
         return printed.substring(0, printed.lastIndexOf("\n") + 1);
     }
 
-    InputStream output() {
+    public InputStream output() {
         return process.getInputStream();
     }
 
-    OutputStream input() {
+    public OutputStream input() {
         return process.getOutputStream();
     }
 
-    Process process() {
+    public Process process() {
         return process;
     }
 
-    Result await() throws InterruptedException {
+    public Result await() throws InterruptedException {
         return new Result(process.waitFor(), messages.join());
     }
 
     /** Waits even if the thread is interrupted, for cleanup. */
-    Result join() {
+    public Result join() {
         return new Result(process.onExit().join().exitValue(), messages.join());
     }
 

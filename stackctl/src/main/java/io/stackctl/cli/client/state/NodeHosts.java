@@ -23,6 +23,7 @@ public record NodeHosts(List<Host> hosts, Optional<Subnet> dataPathRange) {
      * @param closeWait the kernel's conntrack timeout for half-closed connections; empty if the daemon sets the timeout
      *     itself
      * @param connectionsRefused why the kernel denies the daemon access to conntrack
+     * @param resticVersion the empty string if restic is not installed; absent if the daemon is too old to report it
      */
     public record Host(
             String name,
@@ -30,7 +31,8 @@ public record NodeHosts(List<Host> hosts, Optional<Subnet> dataPathRange) {
             List<String> dropping,
             String acceptRule,
             Optional<Duration> closeWait,
-            Optional<String> connectionsRefused) {}
+            Optional<String> connectionsRefused,
+            Optional<String> resticVersion) {}
 
     public static NodeHosts of(ProbeHostsReply reply) {
         return new NodeHosts(
@@ -45,6 +47,7 @@ public record NodeHosts(List<Host> hosts, Optional<Subnet> dataPathRange) {
                 List.copyOf(firewall.getDroppingList()),
                 firewall.getAcceptRule(),
                 Optional.of(Duration.ofSeconds(firewall.getCloseWaitSeconds())).filter(Duration::isPositive),
-                Optional.of(firewall.getConnectionsRefused()).filter(text -> !text.isEmpty()));
+                Optional.of(firewall.getConnectionsRefused()).filter(text -> !text.isEmpty()),
+                Optional.of(host.getResticVersion()).filter(_ -> host.hasResticVersion()));
     }
 }

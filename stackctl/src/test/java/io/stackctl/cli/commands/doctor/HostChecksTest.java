@@ -11,7 +11,8 @@ import org.junit.jupiter.api.Test;
 class HostChecksTest {
     private static List<Finding> found(List<String> dropping, Optional<Duration> closeWait) {
         return HostChecks.of(
-                List.of(new NodeHosts.Host("m1", List.of(), dropping, "ct mark 1 accept", closeWait, Optional.empty())),
+                List.of(new NodeHosts.Host(
+                        "m1", List.of(), dropping, "ct mark 1 accept", closeWait, Optional.empty(), Optional.empty())),
                 2);
     }
 
@@ -26,7 +27,8 @@ class HostChecksTest {
 
     @Test
     void aKernelThatKeepsItsConnectionsFromTheDaemonIsNamed() {
-        var host = new NodeHosts.Host("m1", List.of(), List.of(), "", Optional.empty(), Optional.of("refused"));
+        var host = new NodeHosts.Host(
+                "m1", List.of(), List.of(), "", Optional.empty(), Optional.of("refused"), Optional.empty());
         assertThat(HostChecks.of(List.of(host), 1))
                 .containsExactly(Finding.warn(
                         HostChecks.CHECK,

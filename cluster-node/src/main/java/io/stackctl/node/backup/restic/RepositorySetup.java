@@ -1,0 +1,89 @@
+package io.stackctl.node.backup.restic;
+
+import io.stackctl.wire.proto.ResticAccess;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import javax.crypto.SecretKeyFactory;
+import javax.crypto.spec.PBEKeySpec;
+
+/** Opens or initializes a repository, and gives it a key for the nodes. The passphrase also encrypts the cluster state, so nodes must not learn it. */
+record RepositorySetup(ResticAccess owner, ResticLimits limits) {
+    /** Part of the stored format: another value gives another password. */
+    private static final int ROUNDS = 600_000;
+
+    private static final int KEY_BITS = 256;
+    private static final Pattern ID = Pattern.compile("\"id\": *\"([0-9a-f]{64})\"");
+    private static final Pattern CURRENT_KEY = Pattern.compile("(?m)^ *\\*([0-9a-f]{8,64}) ");
+
+    Restic.Prepared run(boolean readOnly) throws IOException, InterruptedException {
+        boolean created = false;
+        String id;
+        try {
+            id = id();
+        } catch (ResticFailure failure) {
+            if (readOnly || failure.reason() != ResticFailure.Reason.ABSENT) {
+                throw failure;
+            }
+            new ResticProcess(owner, limits.transfer()).run("init");
+            created = true;
+            id = id();
+        }
+        var nodes = owner.toBuilder().setPassword(nodePassword(id)).clearKeyId().build();
+        var key = created ? Optional.<String>empty() : key(nodes);
+        if (key.isEmpty() && !readOnly) {
+            var process = new ResticProcess(owner, limits.transfer(), Path.of("/"), List.of(), nodes.getPassword());
+            process.require(new Restic(owner, limits)
+                    .locking(
+                            process,
+                            List.of(
+                                    "key",
+                                    "add",
+                                    "--user=stackctl",
+                                    "--host=nodes",
+                                    "--new-password-file=/dev/stdin")));
+            key = key(nodes);
+        }
+        var hint = key.orElseThrow(
+                () -> new IOException(
+                        "repository " + AccessRules.display(owner.getLocation())
+                                + " has no key for stackctl's nodes; use the passphrase with which a cluster added it, or add it once with write access"));
+        return new Restic.Prepared(id, nodes.toBuilder().setKeyId(hint).build(), created);
+    }
+
+    private String id() throws IOException, InterruptedException {
+        return Restic.find(ID, new ResticProcess(owner, limits.query()).run("cat", "config", "--no-lock"));
+    }
+
+    private Optional<String> key(ResticAccess access) throws IOException, InterruptedException {
+        try {
+            return Optional.of(Restic.find(
+                    CURRENT_KEY, new ResticProcess(access, limits.query()).run("key", "list", "--no-lock")));
+        } catch (ResticFailure failure) {
+            if (failure.reason() != ResticFailure.Reason.PASSWORD) {
+                throw failure;
+            }
+            return Optional.empty();
+        }
+    }
+
+    String nodePassword(String repository) {
+        var spec = new PBEKeySpec(
+                owner.getPassword().toCharArray(), repository.getBytes(StandardCharsets.US_ASCII), ROUNDS, KEY_BITS);
+        try {
+            return HexFormat.of()
+                    .formatHex(SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256")
+                            .generateSecret(spec)
+                            .getEncoded());
+        } catch (GeneralSecurityException impossible) {
+            throw new IllegalStateException("PBKDF2 is not available", impossible);
+        } finally {
+            spec.clearPassword();
+        }
+    }
+}

@@ -1,0 +1,285 @@
+package io.stackctl.node.backup.restic;
+
+import io.stackctl.node.volume.files.Program;
+import io.stackctl.wire.proto.ResticAccess;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A repository, accessed with restic 0.14 or later. Reads take no lock. Call it on a platform thread; an interrupt ends restic. */
+public final class Restic {
+    private static final Logger LOG = LoggerFactory.getLogger(Restic.class);
+    private static final Pattern SAVED = Pattern.compile("(?m)^snapshot ([0-9a-f]{8,64}) saved");
+    private static final Pattern VERSION = Pattern.compile("restic ([0-9]{1,4}\\.[0-9]{1,4}\\.[0-9]{1,4})");
+    private static final Duration VERSION_WAIT = Duration.ofSeconds(5);
+    private static final Duration LOCK_POLL = Duration.ofSeconds(5);
+    private static final int EXIT_INCOMPLETE = 3;
+
+    /** The tag of a snapshot whose other tag is the ID of an incomplete snapshot that could not be removed. */
+    private static final String REVOCATION = "stackctl-incomplete";
+
+    /** Mounts pairs of source and target. Without nosymfollow, a container could redirect restic to the host's files. */
+    private static final String MOUNT =
+            "while [ \"$1\" != -- ]; do mount -n -o bind,ro,nosymfollow \"$1\" \"$2\" || exit 1; shift 2; done; shift; exec \"$@\"";
+
+    private final ResticAccess access;
+    private final ResticLimits limits;
+    private final ResticProcess transfer;
+
+    private enum Source {
+        IMMUTABLE,
+        STILL,
+        LIVE
+    }
+
+    /** An opened repository. {@code forNodes} has a password from which the passphrase cannot be derived. */
+    public record Prepared(String id, ResticAccess forNodes, boolean created) {
+        @Override
+        public String toString() {
+            return "repository " + id;
+        }
+    }
+
+    /** A snapshot, with its full ID. */
+    public record Snapshot(String id, List<String> tags) {
+        public Snapshot {
+            tags = List.copyOf(tags);
+        }
+    }
+
+    public Restic(ResticAccess access) {
+        this(access, ResticLimits.DEFAULT);
+    }
+
+    Restic(ResticAccess access, ResticLimits limits) {
+        this.access = access;
+        this.limits = limits;
+        this.transfer = new ResticProcess(access, limits.transfer());
+    }
+
+    /** Validates the settings and opens the repository. Unless {@code readOnly}, it creates a missing repository or node key. */
+    public static Prepared prepare(ResticAccess withPassphrase, boolean readOnly)
+            throws IOException, InterruptedException {
+        return new RepositorySetup(withPassphrase, ResticLimits.DEFAULT).run(readOnly);
+    }
+
+    /** The location without credentials. */
+    public static String display(String location) {
+        return AccessRules.display(location);
+    }
+
+    /** The installed version, such as {@code 0.14.0}. May be called on any thread. */
+    public static Optional<String> version() {
+        try (var restic = Program.start(List.of("restic", "version"))) {
+            return restic.process().waitFor(VERSION_WAIT)
+                    ? Optional.of(find(VERSION, restic.await().messages()))
+                    : Optional.empty();
+        } catch (IOException _) {
+            return Optional.empty();
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return Optional.empty();
+        }
+    }
+
+    /** The complete snapshots that have all the tags. */
+    public List<Snapshot> snapshots(List<String> requiredTags) throws IOException, InterruptedException {
+        var all = list(
+                requiredTags.isEmpty()
+                        ? List.of()
+                        : List.of("--tag=" + String.join(",", requiredTags), "--tag=" + REVOCATION));
+        var hidden = new HashSet<String>();
+        for (var snapshot : all) {
+            if (snapshot.tags().contains(REVOCATION)) {
+                hidden.add(snapshot.id());
+                hidden.addAll(snapshot.tags());
+            }
+        }
+        return all.stream().filter(snapshot -> !hidden.contains(snapshot.id())).toList();
+    }
+
+    public boolean has(String snapshot) throws IOException, InterruptedException {
+        return !list(List.of(id(snapshot))).isEmpty();
+    }
+
+    private List<Snapshot> list(List<String> filter) throws IOException, InterruptedException {
+        var query = new ResticProcess(access, limits.query());
+        return query.require(
+                        query.attempt(join(List.of("snapshots", "--no-lock", "--json"), filter), SnapshotList::read))
+                .orElseThrow(Restic::unexpectedOutput);
+    }
+
+    /** Saves entries of the directory as {@code /NAME}, and returns the snapshot's ID. It reads every file, whatever its times say. */
+    public String backup(Path directory, List<String> names, List<String> tags)
+            throws IOException, InterruptedException {
+        return backup(directory, names, tags, Source.STILL);
+    }
+
+    /** Like {@link #backup}, but does not read a file again whose inode and times are those in the last snapshot of the same paths. */
+    public String backupImmutable(Path directory, List<String> names, List<String> tags)
+            throws IOException, InterruptedException {
+        return backup(directory, names, tags, Source.IMMUTABLE);
+    }
+
+    private String backup(Path directory, List<String> names, List<String> tags, Source source)
+            throws IOException, InterruptedException {
+        for (var name : names) {
+            // Restic would skip it, and succeed.
+            if (!Files.exists(directory.resolve(name), LinkOption.NOFOLLOW_LINKS)) {
+                throw new IOException("cannot back up " + directory.resolve(name) + ": it does not exist");
+            }
+        }
+        return save(new ResticProcess(access, limits.transfer(), directory, List.of(), ""), names, tags, source);
+    }
+
+    /** Saves directories that are in use, each under its key. Restic cannot rename, so they are mounted in {@code scratch}, visible only to it. */
+    public String backupLive(Path scratch, Map<String, Path> directories, List<String> tags)
+            throws IOException, InterruptedException {
+        var launcher =
+                new ArrayList<>(List.of("unshare", "--mount", "--propagation=slave", "sh", "-c", MOUNT, "mount"));
+        for (var entry : directories.entrySet()) {
+            launcher.add(entry.getValue().toString());
+            launcher.add(Files.createDirectory(scratch.resolve(entry.getKey())).toString());
+        }
+        launcher.add("--");
+        return save(
+                new ResticProcess(access, limits.transfer(), scratch, launcher, ""),
+                List.copyOf(directories.keySet()),
+                tags,
+                Source.LIVE);
+    }
+
+    private String save(ResticProcess process, List<String> names, List<String> tags, Source source)
+            throws IOException, InterruptedException {
+        var arguments = new ArrayList<>(List.of("backup", "--force=" + (source != Source.IMMUTABLE)));
+        tags.forEach(tag -> arguments.add("--tag=" + tag));
+        arguments.add("--");
+        var exit = locking(process, join(arguments, names));
+        boolean incomplete = exit.result().code() == EXIT_INCOMPLETE;
+        var saved = find(SAVED, incomplete ? exit.output() : process.require(exit));
+        var id = list(List.of(saved)).stream()
+                .findFirst()
+                .orElseThrow(Restic::unexpectedOutput)
+                .id();
+        if (incomplete && !(source == Source.LIVE && onlyVanished(exit.result().messages()))) {
+            revoke(id);
+            throw new IOException("the backup was discarded because restic could not read all files: "
+                    + AccessRules.redact(access, exit.result().summary()));
+        }
+        return id;
+    }
+
+    /** The final warning shows that no message was cut off. */
+    private static boolean onlyVanished(String messages) {
+        var others = messages.lines()
+                .filter(line -> !line.isBlank() && !line.endsWith("no such file or directory"))
+                .toList();
+        return others.size() == 1 && others.getFirst().startsWith("Warning: ");
+    }
+
+    /** Removal fails in an append-only repository, and while another backup runs. */
+    private void revoke(String id) throws IOException, InterruptedException {
+        try {
+            transfer.run("forget", id);
+        } catch (ResticFailure failure) {
+            LOG.info("marking snapshot {} as incomplete: {}", id, failure.getMessage());
+            var process = new ResticProcess(access, limits.transfer(), Path.of("/"), List.of(), id);
+            process.require(locking(process, List.of("backup", "--stdin", "--tag=" + REVOCATION, "--tag=" + id)));
+        }
+    }
+
+    /** Restores a snapshot into the directory, and verifies the contents of the files. */
+    public void restore(String snapshot, Path target) throws IOException, InterruptedException {
+        restore(snapshot, List.of(), target);
+    }
+
+    /** Restores only these entries of the snapshot's root, or all if there are none. */
+    public void restore(String snapshot, List<String> names, Path target) throws IOException, InterruptedException {
+        var arguments = new ArrayList<>(
+                List.of("restore", id(snapshot), "--no-lock", "--verify", "--target=" + target.toAbsolutePath()));
+        names.forEach(name -> arguments.add("--include=/" + name));
+        if (version().filter(version -> !version.startsWith("0.14.")).isPresent()) {
+            arguments.add("--sparse");
+        }
+        transfer.run(arguments.toArray(String[]::new));
+    }
+
+    /** Writes a file, or a directory as a tar archive. Another thread writes to {@code out}, and is interrupted if that blocks for minutes. */
+    public void dump(String snapshot, String path, OutputStream out) throws IOException, InterruptedException {
+        transfer.require(transfer.attempt(
+                List.of("dump", "--no-lock", "--quiet", "--", id(snapshot), path), output -> output.transferTo(out)));
+    }
+
+    /** Removes the snapshots, and then the data that no snapshot needs. */
+    public void forget(List<String> ids) throws IOException, InterruptedException {
+        for (int from = 0; from < ids.size(); from += ResticLimits.IDS_PER_COMMAND) {
+            var arguments = new ArrayList<>(List.of("forget"));
+            for (var id : ids.subList(from, Math.min(ids.size(), from + ResticLimits.IDS_PER_COMMAND))) {
+                arguments.add(id(id));
+            }
+            transfer.require(locking(transfer, arguments));
+        }
+        transfer.require(locking(transfer, List.of("prune")));
+    }
+
+    /** Reads and verifies all data. A concurrent {@link #forget} can make it fail. */
+    public void check() throws IOException, InterruptedException {
+        transfer.run("check", "--no-lock", "--read-data");
+    }
+
+    /** Runs a command that needs a lock. {@code restic unlock} removes only the locks of processes that are gone. */
+    ResticProcess.Exit<String> locking(ResticProcess process, List<String> arguments)
+            throws IOException, InterruptedException {
+        long end = System.nanoTime() + limits.lock().toNanos();
+        for (boolean first = true; ; first = false) {
+            var exit = process.attempt(arguments, ResticProcess::text);
+            int code = exit.result().code();
+            if (code == 0
+                    || code == EXIT_INCOMPLETE
+                    || ResticFailure.of(access, exit.result()).reason() != ResticFailure.Reason.LOCKED
+                    || (!first && System.nanoTime() - end > 0)) {
+                return exit;
+            }
+            if (!first) {
+                TimeUnit.NANOSECONDS.sleep(LOCK_POLL.toNanos());
+            }
+            transfer.run("unlock");
+        }
+    }
+
+    private static String id(String snapshot) throws IOException {
+        if (!snapshot.matches("[0-9a-f]{8,64}")) {
+            throw new IOException("a snapshot ID must have 8 to 64 hexadecimal digits");
+        }
+        return snapshot;
+    }
+
+    static String find(Pattern pattern, String output) throws IOException {
+        return pattern.matcher(output)
+                .results()
+                .findFirst()
+                .orElseThrow(Restic::unexpectedOutput)
+                .group(1);
+    }
+
+    private static IOException unexpectedOutput() {
+        return new IOException("unexpected output from restic; check that version 0.14 or later is installed");
+    }
+
+    private static List<String> join(List<String> first, List<String> second) {
+        return Stream.concat(first.stream(), second.stream()).toList();
+    }
+}

@@ -1,0 +1,29 @@
+package io.stackctl.node.backup.restic;
+
+import java.time.Duration;
+
+/**
+ * How long restic may take.
+ *
+ * @param query how long it may make no progress while it opens a repository or lists snapshots
+ * @param transfer the same for all other commands
+ * @param lock how long a command waits for the lock of another process
+ */
+record ResticLimits(Duration query, Duration transfer, Duration lock) {
+    static final ResticLimits DEFAULT =
+            new ResticLimits(Duration.ofSeconds(30), Duration.ofMinutes(2), Duration.ofMinutes(5));
+
+    static final Duration COMMAND = Duration.ofHours(48);
+
+    /** The time to remove its lock after an interrupt. */
+    static final Duration STOP = Duration.ofSeconds(5);
+
+    /** The memory for a list of snapshots. */
+    static final long LISTING_BYTES = 64 << 20;
+
+    static final int OUTPUT_BYTES = 1 << 20;
+    static final int MESSAGE_CHARACTERS = 400;
+    static final int IDS_PER_COMMAND = 1000;
+    static final int SETTING_CHARACTERS = 8 << 10;
+    static final int CERTIFICATE_CHARACTERS = 64 << 10;
+}

@@ -1,0 +1,133 @@
+package io.stackctl.node.backup.restic;
+
+import io.stackctl.node.volume.files.Program;
+import io.stackctl.node.volume.files.Supervised;
+import io.stackctl.wire.Pairs;
+import io.stackctl.wire.proto.ResticAccess;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+
+/**
+ * Runs one restic command.
+ *
+ * @param stall how long it may make no progress
+ * @param launcher a command that runs its remaining arguments, or nothing
+ * @param input its stdin
+ */
+record ResticProcess(ResticAccess access, Duration stall, Path directory, List<String> launcher, String input) {
+    /** Java encodes the environment in the locale's character set, which would silently alter a passphrase. */
+    private static final String SCRIPT = """
+    IFS= read -r RESTIC_REPOSITORY && IFS= read -r RESTIC_PASSWORD || exit
+    export RESTIC_REPOSITORY RESTIC_PASSWORD
+    exec restic --no-cache ${CERTIFICATE:+--cacert=/dev/fd/3} "$@" 3<<END
+    $CERTIFICATE
+    END
+    """;
+
+    /** Restic 0.17 and later would try for 15 minutes to open a repository. */
+    private static final Pattern OPEN_RETRY = Pattern.compile("Stat\\(<config/[0-9]*>\\) returned error");
+
+    private static final int OPEN_ATTEMPTS = 3;
+
+    interface Parser<T> {
+        T read(InputStream output) throws IOException;
+    }
+
+    record Exit<T>(T output, Program.Result result) {}
+
+    ResticProcess(ResticAccess access, Duration stall) {
+        this(access, stall, Path.of("/"), List.of(), "");
+    }
+
+    static String text(InputStream output) throws IOException {
+        var text = new String(output.readNBytes(ResticLimits.OUTPUT_BYTES), StandardCharsets.UTF_8);
+        output.transferTo(OutputStream.nullOutputStream());
+        return text;
+    }
+
+    /** Returns the output of a command that has to succeed. */
+    String run(String... arguments) throws IOException, InterruptedException {
+        return require(attempt(List.of(arguments), ResticProcess::text));
+    }
+
+    /** Some versions exit with 0 although they could not list or remove snapshots. */
+    <T> T require(Exit<T> exit) throws ResticFailure {
+        if (exit.result().code() != 0
+                || exit.result()
+                        .messages()
+                        .lines()
+                        .anyMatch(line ->
+                                line.startsWith("could not load snapshots") || line.startsWith("unable to remove "))) {
+            throw ResticFailure.of(access, exit.result());
+        }
+        return exit.output();
+    }
+
+    <T> Exit<T> attempt(List<String> arguments, Parser<T> parser) throws IOException, InterruptedException {
+        AccessRules.validate(access);
+        var command = new ArrayList<>(launcher);
+        command.addAll(List.of("sh", "-c", SCRIPT, "restic"));
+        command.addAll(arguments);
+        try (var restic = Program.tied(command, directory, environment())) {
+            try (var stdin = restic.input()) {
+                stdin.write(String.join("\n", AccessRules.location(access), access.getPassword(), input)
+                        .getBytes(StandardCharsets.UTF_8));
+            } catch (IOException _) {
+                // The result has the reason.
+            }
+            var progress = new StallCheck(restic.process(), stall);
+            var deadline = Supervised.deadline(
+                    ResticLimits.COMMAND, "restic did not finish in " + ResticLimits.COMMAND.toHours() + " hours");
+            return Supervised.call(
+                    () -> new Exit<>(parser.read(restic.output()), restic.await()),
+                    () -> {
+                        deadline.run();
+                        if (progress.stalled()
+                                || OPEN_RETRY
+                                                .matcher(restic.printed())
+                                                .results()
+                                                .count()
+                                        >= OPEN_ATTEMPTS) {
+                            throw ResticFailure.of(
+                                    access, new Program.Result(1, restic.printed() + "Fatal: it does not respond"));
+                        }
+                    },
+                    () -> stop(restic.process()));
+        }
+    }
+
+    private Map<String, String> environment() {
+        var variables = Pairs.fromMessages(access.getEnvironmentList());
+        variables.put("RESTIC_KEY_HINT", access.getKeyId());
+        variables.put("CERTIFICATE", access.getCaCertificate());
+        // For the configuration of ssh and rclone.
+        variables.put("HOME", System.getProperty("user.home"));
+        Optional.ofNullable(System.getenv("TMPDIR")).ifPresent(path -> variables.put("TMPDIR", path));
+        return variables;
+    }
+
+    /** Restic 0.14 removes its lock only on SIGINT, which Java cannot send. */
+    private static void stop(Process restic) {
+        if (!restic.isAlive()) {
+            return;
+        }
+        try (var _ = Program.start(List.of("sh", "-c", "kill -INT " + restic.pid()))) {
+            restic.onExit()
+                    .completeOnTimeout(restic, ResticLimits.STOP.toMillis(), TimeUnit.MILLISECONDS)
+                    .join();
+        } catch (IOException _) {
+            // Its lock becomes stale.
+        }
+        restic.destroyForcibly();
+    }
+}

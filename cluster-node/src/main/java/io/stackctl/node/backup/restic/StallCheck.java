@@ -1,0 +1,52 @@
+package io.stackctl.node.backup.restic;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+
+/** Notices a process that neither transfers data nor computes. Restic waits forever for a server that does not respond. */
+final class StallCheck {
+    /** More than an idle restic uses. */
+    private static final long BYTES = 16 << 10;
+
+    private static final Duration CPU = Duration.ofSeconds(2);
+    private static final int SAMPLES = 10;
+
+    private final Process process;
+    private final Duration limit;
+    private long sampledAt = System.nanoTime();
+    private int idleSamples;
+    private long bytes;
+    private Duration cpu = Duration.ZERO;
+
+    StallCheck(Process process, Duration limit) {
+        this.process = process;
+        this.limit = limit;
+    }
+
+    boolean stalled() {
+        if (System.nanoTime() - sampledAt < limit.toNanos() / SAMPLES) {
+            return false;
+        }
+        sampledAt = System.nanoTime();
+        long transferred;
+        try {
+            transferred = Files.readAllLines(Path.of("/proc/" + process.pid() + "/io")).stream()
+                    .filter(line -> line.matches("[rw]char: [0-9]+"))
+                    .mapToLong(line -> Long.parseLong(line.substring("rchar: ".length())))
+                    .sum();
+        } catch (IOException _) {
+            // The process has ended, or the kernel does not count.
+            return false;
+        }
+        var used = process.info().totalCpuDuration().orElse(cpu);
+        if (transferred - bytes >= BYTES || used.minus(cpu).compareTo(CPU) >= 0) {
+            bytes = transferred;
+            cpu = used;
+            idleSamples = 0;
+            return false;
+        }
+        return ++idleSamples >= SAMPLES;
+    }
+}

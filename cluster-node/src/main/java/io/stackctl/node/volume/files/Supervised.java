@@ -1,0 +1,79 @@
+package io.stackctl.node.volume.files;
+
+import io.stackctl.node.docker.RuntimeFailure;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+
+/** Runs blocking work on a platform thread, while the caller checks whether it may continue. */
+public final class Supervised {
+    private static final Duration POLL = Duration.ofMillis(20);
+
+    private Supervised() {}
+
+    /** Work that ends when it is interrupted or aborted. */
+    public interface Work<T> {
+        T run() throws IOException, RuntimeFailure, InterruptedException;
+    }
+
+    /** Ends the work by throwing. */
+    public interface Check {
+        void run() throws IOException, InterruptedException;
+    }
+
+    public static <T> T call(Work<T> work, Check check) throws IOException, InterruptedException {
+        return call(work, check, () -> {});
+    }
+
+    /** Returns or throws only after the work has ended. {@code abort} runs first if the work is ended early. */
+    public static <T> T call(Work<T> work, Check check, Runnable abort) throws IOException, InterruptedException {
+        var task = new FutureTask<>(work::run);
+        var thread = Thread.ofPlatform().daemon().name("volume-work").start(task);
+        try {
+            while (!thread.join(POLL)) {
+                check.run();
+            }
+            return task.get();
+        } catch (ExecutionException failure) {
+            switch (Objects.requireNonNull(failure.getCause())) {
+                case IOException cause -> throw cause;
+                case InterruptedException cause -> throw cause;
+                case RuntimeFailure cause -> throw new IOException(cause.getMessage(), cause);
+                case RuntimeException cause -> throw cause;
+                default -> throw new IllegalStateException(failure);
+            }
+        } finally {
+            if (thread.isAlive()) {
+                abort.run();
+                thread.interrupt();
+                join(thread);
+            }
+        }
+    }
+
+    /** A check that fails once the time has passed. */
+    public static Check deadline(Duration limit, String message) {
+        long end = System.nanoTime() + limit.toNanos();
+        return () -> {
+            if (System.nanoTime() - end > 0) {
+                throw new IOException(message);
+            }
+        };
+    }
+
+    private static void join(Thread thread) {
+        boolean interrupted = false;
+        while (thread.isAlive()) {
+            try {
+                thread.join();
+            } catch (InterruptedException _) {
+                interrupted = true;
+            }
+        }
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}
