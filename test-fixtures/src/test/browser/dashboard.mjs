@@ -291,9 +291,19 @@ async function stackScenario() {
   await see('No usage from fake', region('Usage'));
 }
 
+async function backupScenario() {
+  const card = problem('backup of volume shop_data');
+  await heading('1 backup needs attention');
+  await see('<b>disk full</b>', card);
+  await link('shop').click();
+  await see('5 h ago', region('Volumes'));
+  await see('5 h ago', card);
+  await photograph('failed-backup');
+}
+
 try {
   await page.goto(address);
-  await { service: serviceScenario, stack: stackScenario }[scenario]();
+  await { service: serviceScenario, stack: stackScenario, backup: backupScenario }[scenario]();
   assert.deepEqual(errors, []);
 } catch (failure) {
   console.error(errors.join('\n'), await page.locator('body').innerText());

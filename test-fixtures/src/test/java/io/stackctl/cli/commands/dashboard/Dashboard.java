@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cli.ProcessRun;
 import io.stackctl.cli.client.ClusterClient;
+import io.stackctl.cluster.BackupStatus;
 import io.stackctl.cluster.Grant;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Task;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /** A dashboard for a single-node cluster with a fake engine and a stack named demo. */
 final class Dashboard implements AutoCloseable {
@@ -27,6 +29,7 @@ final class Dashboard implements AutoCloseable {
     private final Path directory;
     private final ProcessCluster cluster;
     private final ReportedRole role = new ReportedRole();
+    private final List<BackupStatus> backups = new CopyOnWriteArrayList<>();
     private final ClusterClient client;
     private final DashboardServer server;
 
@@ -41,7 +44,7 @@ final class Dashboard implements AutoCloseable {
         cluster.upgradeAgent();
         cluster.engine().addImage("app:1");
         cluster.engine().addImage("app:2");
-        client = ClusterClient.over(cluster.channel(new RefusedCalls(refused), role));
+        client = ClusterClient.over(cluster.channel(new RefusedCalls(refused), role, new ReportedBackups(backups)));
         server = DashboardServer.start(0, client, InstantSource.system(), line -> {
             var run = ProcessRun.of(cluster, line.toArray(String[]::new));
             return new DashboardServer.CommandLines.Result(run.code(), run.out() + run.err());
@@ -100,6 +103,11 @@ final class Dashboard implements AutoCloseable {
                 .sorted(Comparator.comparing(Task::slot))
                 .map(task -> task.id().value())
                 .toList();
+    }
+
+    /** The status appears with the next revision of the cluster. */
+    void report(BackupStatus status) {
+        backups.add(status);
     }
 
     void useRole(Grant.Role other) {

@@ -3,10 +3,14 @@ package io.stackctl.cli.commands.dashboard;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cli.FakeVolumes;
+import io.stackctl.cluster.BackupStatus;
 import io.stackctl.cluster.Grant;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -71,6 +75,26 @@ class DashboardPageTest {
                     }
                     default -> throw new AssertionError(request);
                 }
+            });
+        }
+    }
+
+    @Test
+    void aFailedBackupIsAProblemAndItsVolumeShowsTheLastGoodOne() throws Exception {
+        try (var dashboard = new Dashboard(directory)) {
+            var now = Instant.now();
+            dashboard.report(new BackupStatus(
+                    "offsite",
+                    new BackupStatus.Subject(BackupStatus.Kind.VOLUME, "shop_data", "shop_db.1"),
+                    "shop",
+                    "",
+                    Optional.empty(),
+                    Optional.of(now.minus(Duration.ofHours(5))),
+                    Optional.of(new BackupStatus.Failure(now, 1, "<b>disk full</b>"))));
+            dashboard.deploy(
+                    "shop", "{services: {db: {image: 'app:1', volumes: ['data:/data']}}, volumes: {data: {}}}");
+            browse(dashboard, "backup", request -> {
+                throw new AssertionError(request);
             });
         }
     }
