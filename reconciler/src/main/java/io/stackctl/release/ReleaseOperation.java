@@ -36,6 +36,7 @@ public enum ReleaseOperation {
     RUN(APPLY, APPLY, APPLY),
     /** The removal of a network, secret or config. {@link Claims} decides whether it is in use. */
     REMOVE_OBJECT(APPLY, APPLY, APPLY),
+    /** Also a backup or a restore, which change no spec either. */
     DRAIN_OR_REBALANCE(APPLY, APPLY, APPLY),
     REMOVE_STACK(APPLY, APPLY, APPLY);
 

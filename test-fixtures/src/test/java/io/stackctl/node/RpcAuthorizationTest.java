@@ -41,6 +41,7 @@ import io.stackctl.node.volume.agent.VolumeReceiver;
 import io.stackctl.spec.Subnet;
 import io.stackctl.wire.NodeCodec;
 import io.stackctl.wire.proto.AgentsGrpc;
+import io.stackctl.wire.proto.BackupsGrpc;
 import io.stackctl.wire.proto.CertificateAuthorityGrpc;
 import io.stackctl.wire.proto.CommandsGrpc;
 import io.stackctl.wire.proto.ControlGrpc;
@@ -101,6 +102,7 @@ class RpcAuthorizationTest {
         TOKENS,
         TRUST_RULES,
         WEBHOOKS,
+        BACKUPS,
         RENEWALS,
         AGENTS,
         CONTROL,
@@ -121,6 +123,7 @@ class RpcAuthorizationTest {
                 case TOKENS -> TokenExchangeGrpc.getServiceDescriptor();
                 case TRUST_RULES -> TrustRulesGrpc.getServiceDescriptor();
                 case WEBHOOKS -> WebhooksGrpc.getServiceDescriptor();
+                case BACKUPS -> BackupsGrpc.getServiceDescriptor();
                 case JOINING -> CertificateAuthorityGrpc.getServiceDescriptor();
                 case RENEWALS -> RenewalsGrpc.getServiceDescriptor();
                 case AGENTS -> AgentsGrpc.getServiceDescriptor();
@@ -410,6 +413,7 @@ class RpcAuthorizationTest {
                             EVENTS,
                             TRUST_RULES,
                             WEBHOOKS,
+                            BACKUPS,
                             DAEMON -> identity == Identity.CLIENT ? Response.LET_IN : Response.WAS_REVOKED;
                     case RENEWALS, AGENTS, IMAGE_SOURCE, IMAGE_REPLICAS, VOLUME_DATA, RAFT -> Response.NOT_A_NODE;
                 };
@@ -425,6 +429,7 @@ class RpcAuthorizationTest {
                             EVENTS,
                             TRUST_RULES,
                             WEBHOOKS,
+                            BACKUPS,
                             DAEMON,
                             IMAGE_REPLICAS,
                             RAFT -> Response.NOT_A_MANAGER;
@@ -445,6 +450,7 @@ class RpcAuthorizationTest {
                             EVENTS,
                             TRUST_RULES,
                             WEBHOOKS,
+                            BACKUPS,
                             DAEMON -> Response.WAS_REMOVED;
                     case JOINING, TOKENS -> Response.LET_IN;
                     // Decided by the list of removed nodes, because a node that is merely unknown may be newer than

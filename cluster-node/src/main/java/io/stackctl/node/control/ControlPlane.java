@@ -9,6 +9,7 @@ import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.Revision;
+import io.stackctl.node.backup.manager.BackupService;
 import io.stackctl.node.control.access.CallAuthorizer;
 import io.stackctl.node.control.api.ControlService;
 import io.stackctl.node.control.api.Diagnosis;
@@ -63,6 +64,7 @@ import io.stackctl.node.trust.NodeCredentials;
 import io.stackctl.node.trust.NodePort;
 import io.stackctl.node.trust.TrustException;
 import io.stackctl.node.volume.manager.VolumeDiscovery;
+import io.stackctl.node.volume.manager.VolumeNodes;
 import io.stackctl.node.volume.manager.VolumeService;
 import io.stackctl.reconcile.Memo;
 import io.stackctl.reconcile.Reconciler;
@@ -92,6 +94,7 @@ public final class ControlPlane implements AutoCloseable {
     private final ConnectivityService connectivity;
     private final CommandService commands;
     private final VolumeService volumes;
+    private final BackupService backups;
     private final Optional<ImageStorage> images;
     private final EventLog happened;
     private final EventService events;
@@ -149,6 +152,8 @@ public final class ControlPlane implements AutoCloseable {
         this.agents = new AgentService(publisher, loop, broker, running, leader, peers);
         this.commands = new CommandService(publisher, loop, agents, running, ids);
         this.volumes = new VolumeService(publisher, loop, agents, running);
+        this.backups =
+                new BackupService(self, publisher, loop, new VolumeNodes(publisher, agents, running), imageDirectory);
         var logs = new TaskLogs(publisher, agents, broker, ids, loop::leadership);
         var locks = new StackLocks(loop::leadership, InstantSource.system());
         this.certificates = new Certificates(publisher::state, peers::votesAs, InstantSource.system(), own);
@@ -208,6 +213,7 @@ public final class ControlPlane implements AutoCloseable {
         freshness.start();
         agents.start();
         notifier.start();
+        backups.start();
         images.ifPresent(ImageStorage::start);
     }
 
@@ -221,6 +227,7 @@ public final class ControlPlane implements AutoCloseable {
                 forwarded(connectivity),
                 forwarded(commands),
                 forwarded(volumes),
+                forwarded(backups),
                 forwarded(events),
                 agents);
         var ofImages = images.stream().flatMap(stored -> Stream.of(forwarded(stored.forClients()), stored.forAgents()));
@@ -244,6 +251,7 @@ public final class ControlPlane implements AutoCloseable {
         port.serve(forwarded(connectivity), Access.OPERATOR);
         port.serve(forwarded(commands), Access.OPERATOR);
         port.serve(forwarded(volumes), Access.OPERATOR);
+        port.serve(forwarded(backups), Access.OPERATOR);
         port.serve(forwarded(events), Access.OPERATOR);
         images.ifPresent(stored -> {
             port.serve(forwarded(stored.forClients()), Access.OPERATOR);
@@ -362,6 +370,7 @@ public final class ControlPlane implements AutoCloseable {
     @Override
     public void close() {
         notifier.close();
+        backups.close();
         // Commit this node's own shutdown report, so that the next leader sees it.
         loop.settle(SETTLE);
         images.ifPresent(ImageStorage::close);

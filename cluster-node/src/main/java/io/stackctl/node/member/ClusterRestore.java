@@ -2,7 +2,10 @@ package io.stackctl.node.member;
 
 import io.grpc.Status;
 import io.grpc.StatusException;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.node.backup.manager.RepositoryRecovery;
 import io.stackctl.node.control.api.BackupMessages;
+import io.stackctl.node.control.loop.RandomIds;
 import io.stackctl.node.control.request.RestoredState;
 import io.stackctl.node.member.host.HostAddresses;
 import io.stackctl.node.member.identity.NodeConfig;
@@ -18,6 +21,7 @@ import io.stackctl.wire.proto.RestoreOptionsMessage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /** Restores a backup to disk, with this host as the cluster's only manager. */
@@ -28,11 +32,11 @@ public final class ClusterRestore {
         this.config = config;
     }
 
-    public record Restored(NodeIdentity identity, BackupLabel label, RestoredState cluster) {}
+    public record Restored(NodeIdentity identity, BackupLabel label, RestoredState cluster, List<String> warnings) {}
 
     /** The host must not belong to a cluster. A failed restore leaves nothing behind. */
-    public Restored run(Path backup, RestoreOptionsMessage options) throws StatusException, StoreException {
-        var passphrase = BackupMessages.passphrase(options.getPassphrase());
+    public Restored run(Path backup, RestoreOptionsMessage options)
+            throws StatusException, StoreException, InterruptedException {
         var listen = listen(options);
         var address = address(options, listen);
         try {
@@ -40,25 +44,61 @@ public final class ClusterRestore {
         } catch (IOException taken) {
             throw refused(String.valueOf(taken.getMessage()));
         }
-        var content = content(backup, passphrase);
+        if (!options.hasRepository()) {
+            return written(
+                    restored(
+                            content(backup, BackupMessages.passphrase(options.getPassphrase())),
+                            options,
+                            listen,
+                            address,
+                            Optional.empty()),
+                    Optional.empty());
+        }
+        try (var recovery = new RepositoryRecovery(
+                options.getRepository(), config.dataDirectory().resolve(Membership.IMAGES))) {
+            return written(
+                    restored(recovery.download(), options, listen, address, Optional.of(recovery)),
+                    Optional.of(recovery));
+        } catch (IOException failure) {
+            throw new StoreException("cannot download the backup: " + failure.getMessage(), failure);
+        }
+    }
+
+    private static Restored restored(
+            BackupFile.Content content,
+            RestoreOptionsMessage options,
+            PeerAddress listen,
+            PeerAddress address,
+            Optional<RepositoryRecovery> recovery)
+            throws StatusException {
         var label = content.label();
         try {
             var wanted = Optional.of(options.getNode()).filter(name -> !name.isEmpty());
             var cluster = RestoredState.of(content.state(), wanted, label.manager(), address.toString(), Instant.now());
+            if (recovery.isPresent()) {
+                cluster = cluster.onNewHost(new NodeId(new RandomIds().next()), recovery.get()::keeps, Instant.now());
+            }
             var self = cluster.self();
             var identity = new NodeIdentity(label.cluster(), self.id(), self.incarnation(), listen, address);
-            return written(new Restored(identity, label, cluster));
+            return new Restored(
+                    identity,
+                    label,
+                    cluster,
+                    recovery.map(RepositoryRecovery::warnings).orElse(List.of()));
         } catch (RestoredState.NotInBackup unknown) {
             throw ClusterInit.invalid(String.valueOf(unknown.getMessage()));
         }
     }
 
-    private Restored written(Restored restored) throws StoreException {
+    private Restored written(Restored restored, Optional<RepositoryRecovery> recovery) throws StoreException {
         var directory = config.dataDirectory();
         // Without an identity, any existing files are left over from an incomplete attempt.
         DataFiles.wipe(directory);
         var identity = restored.identity;
         try {
+            if (recovery.isPresent()) {
+                recovery.get().installImages(restored.cluster.state());
+            }
             RestoredLog.write(
                     directory.resolve(Membership.RAFT),
                     new Peer(identity.node(), identity.incarnation()),
@@ -69,6 +109,9 @@ public final class ClusterRestore {
         } catch (StoreException failed) {
             DataFiles.wipe(directory);
             throw failed;
+        } catch (IOException failure) {
+            DataFiles.wipe(directory);
+            throw new StoreException("cannot store the images: " + failure.getMessage(), failure);
         }
     }
 

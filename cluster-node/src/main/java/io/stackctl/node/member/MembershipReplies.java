@@ -50,6 +50,7 @@ public final class MembershipReplies {
         return RestoreClusterReply.newBuilder()
                 .setNodeId(identity.node().value())
                 .setLabel(BackupMessages.label(restored.label()))
+                .addAllWarnings(restored.warnings())
                 .addAllDropped(
                         names(restored.cluster().dropped(), restored.cluster().state()))
                 .setWorkerToken(workerToken(restored.cluster().state()))

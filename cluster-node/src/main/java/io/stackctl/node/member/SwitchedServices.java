@@ -11,6 +11,7 @@ import io.grpc.ServiceDescriptor;
 import io.grpc.Status;
 import io.stackctl.wire.ProblemTrailer;
 import io.stackctl.wire.proto.AgentsGrpc;
+import io.stackctl.wire.proto.BackupsGrpc;
 import io.stackctl.wire.proto.CommandsGrpc;
 import io.stackctl.wire.proto.ControlGrpc;
 import io.stackctl.wire.proto.EventsGrpc;
@@ -62,6 +63,7 @@ public final class SwitchedServices extends HandlerRegistry {
                 OperationsGrpc.getServiceDescriptor(),
                 CommandsGrpc.getServiceDescriptor(),
                 VolumesGrpc.getServiceDescriptor(),
+                BackupsGrpc.getServiceDescriptor(),
                 ImagesGrpc.getServiceDescriptor(),
                 EventsGrpc.getServiceDescriptor(),
                 NodeProbesGrpc.getServiceDescriptor(),

@@ -227,7 +227,7 @@ public final class ProjectBinds {
             }
         });
         large.forEach(upload -> lines.add(TerminalText.singleLine("Large upload " + upload.name()
-                + ": stored encrypted with the cluster's images, which backups do not include")));
+                + ": stored encrypted with the cluster's images, which `cluster backup` omits")));
         warnings.forEach(warning -> lines.add(TerminalText.singleLine("WARNING: " + warning)));
         return lines;
     }

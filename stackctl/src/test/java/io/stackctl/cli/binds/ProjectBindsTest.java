@@ -338,7 +338,7 @@ class ProjectBindsTest {
         var result = project.resolve("./noise1:/a:ro, ./noise3:/b:ro, ./noise4:/c:ro");
 
         assertThat(result.large()).extracting(LargeUpload::name).containsExactly("./noise4");
-        assertThat(result.listing().getLast()).contains("./noise4", "backups do not include");
+        assertThat(result.listing().getLast()).contains("./noise4", "`cluster backup` omits");
         assertThat(result.archives().values()).allMatch(archive -> archive.size() < 4 << 20);
     }
 }

@@ -13,7 +13,7 @@ record ResticLimits(Duration query, Duration transfer, Duration lock) {
     static final ResticLimits DEFAULT =
             new ResticLimits(Duration.ofSeconds(30), Duration.ofMinutes(2), Duration.ofMinutes(5));
 
-    static final Duration COMMAND = Duration.ofHours(48);
+    static final Duration COMMAND = Duration.ofDays(2);
 
     /** The time to remove its lock after an interrupt. */
     static final Duration STOP = Duration.ofSeconds(5);

@@ -15,6 +15,7 @@ import static io.stackctl.node.control.access.NamedStacks.task;
 
 import io.grpc.MethodDescriptor;
 import io.stackctl.cluster.Grant;
+import io.stackctl.wire.proto.BackupsGrpc;
 import io.stackctl.wire.proto.CommandsGrpc;
 import io.stackctl.wire.proto.ControlGrpc;
 import io.stackctl.wire.proto.DaemonGrpc;
@@ -36,7 +37,7 @@ import java.util.stream.Stream;
 /** The rule for each client call. A call that is missing here is refused, even for an admin. */
 final class CallRules {
     private static final Map<String, CallRule<?>> RULES = Stream.of(
-                    reads(), stackWrites(), objectWrites(), images(), administration())
+                    reads(), stackWrites(), objectWrites(), images(), backups(), administration())
             .flatMap(List::stream)
             .collect(Collectors.toUnmodifiableMap(rule -> rule.method().getFullMethodName(), rule -> rule));
 
@@ -183,6 +184,22 @@ final class CallRules {
                 Grant.Role.DEPLOY,
                 request -> stack.apply(request).isEmpty() ? Grant.Role.ADMIN : Grant.Role.DEPLOY,
                 (request, _) -> Stream.of(stack.apply(request)));
+    }
+
+    /** Only the repository knows the stacks of a backup, so the handlers check them. */
+    private static List<CallRule<?>> backups() {
+        return List.of(
+                view(BackupsGrpc.getDescribeBackupsMethod()),
+                view(BackupsGrpc.getListBackupsMethod()),
+                deploy(BackupsGrpc.getCreateBackupMethod(), (_, _) -> Stream.empty()),
+                deploy(BackupsGrpc.getVerifyBackupMethod(), (_, _) -> Stream.empty()),
+                deploy(BackupsGrpc.getRestoreBackupMethod(), (_, _) -> Stream.empty()),
+                deploy(BackupsGrpc.getCancelRestoreMethod(), (_, _) -> Stream.empty()),
+                deploy(BackupsGrpc.getExportDumpMethod(), (_, _) -> Stream.empty()),
+                admin(BackupsGrpc.getAddBackupRepositoryMethod()),
+                admin(BackupsGrpc.getUpdateBackupRepositoryMethod()),
+                admin(BackupsGrpc.getRemoveBackupRepositoryMethod()),
+                admin(BackupsGrpc.getPruneBackupsMethod()));
     }
 
     private static List<CallRule<?>> administration() {

@@ -7,6 +7,7 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.node.control.containment.Quarantines;
 import io.stackctl.wire.StaleRead;
+import io.stackctl.wire.proto.BackupsGrpc;
 import io.stackctl.wire.proto.ControlGrpc;
 import io.stackctl.wire.proto.TrustRulesGrpc;
 import io.stackctl.wire.proto.WebhooksGrpc;
@@ -39,6 +40,7 @@ public final class ReadRouter {
             ControlGrpc.getListClientCertificatesMethod().getFullMethodName(),
             TrustRulesGrpc.getListTrustRulesMethod().getFullMethodName(),
             WebhooksGrpc.getListWebhooksMethod().getFullMethodName(),
+            BackupsGrpc.getDescribeBackupsMethod().getFullMethodName(),
             ControlGrpc.getBackupMethod().getFullMethodName()));
 
     private final NodeId self;

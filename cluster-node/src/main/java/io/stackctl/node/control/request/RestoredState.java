@@ -8,8 +8,10 @@ import io.stackctl.cluster.NodesNamed;
 import io.stackctl.cluster.Revision;
 import io.stackctl.node.limits.DisasterLimits;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -63,6 +65,34 @@ public record RestoredState(ClusterState state, Node self, List<Node> dropped) {
                 .with(ForceNewCluster.without(backup, dropped, now))
                 .restoredAs(new Revision(backup.revision().value() + DisasterLimits.RESTORE_REVISIONS), backup.at());
         return new RestoredState(state, self, dropped);
+    }
+
+    /**
+     * Gives this host an ID of its own, so that it is not taken for the place of the old manager's volumes, and removes
+     * the workers that are not kept.
+     */
+    public RestoredState onNewHost(NodeId id, Predicate<Node> kept, Instant now) {
+        var renamed = new Node(
+                id,
+                self.incarnation(),
+                Node.Role.MANAGER,
+                self.availability(),
+                self.labels(),
+                self.description(),
+                self.status(),
+                now,
+                now);
+        var after = state.with(ForceNewCluster.without(state, List.of(self), now));
+        var gone = new ArrayList<>(dropped);
+        gone.add(self);
+        for (var worker : after.nodes().values().filter(kept.negate()).toList()) {
+            gone.add(worker);
+            after = after.with(List.of(
+                    new Change.RemoveNode(worker.id()),
+                    new Change.PutSettings(after.settings()
+                            .withRemovedNode(worker.id(), now.plus(DisasterLimits.MANAGER_SHUT_OUT), now))));
+        }
+        return new RestoredState(after.with(new Change.PutNode(renamed)), renamed, gone);
     }
 
     private static List<Node> managers(ClusterState state) {

@@ -100,7 +100,7 @@ final class SourceService extends ImageSourceGrpc.ImageSourceImplBase {
         var disks = survey.query(List.of(digest), BlobSurvey.Purpose.LIST);
         if (!BlobSurvey.missing(disks, List.of(digest)).isEmpty()) {
             if (disks.size() >= survey.managers().count()) {
-                throw Replies.notFound("no manager has its layers, which backups do not include; upload it again"
+                throw Replies.notFound("no manager has its layers, which `cluster backup` omits; upload it again"
                         + " with " + ImageCatalog.uploadCommand(reference));
             }
             throw Status.UNAVAILABLE

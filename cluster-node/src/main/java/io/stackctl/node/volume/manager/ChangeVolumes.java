@@ -15,14 +15,15 @@ import java.util.UUID;
 import java.util.function.BiFunction;
 
 /** Applies one of the {@link VolumeOperations} to the cluster state. */
-record ChangeVolumes(RequestId id, String reason, BiFunction<ClusterState, Instant, VolumeOperations.Outcome> operation)
+public record ChangeVolumes(
+        RequestId id, String reason, BiFunction<ClusterState, Instant, VolumeOperations.Outcome> operation)
         implements Request<Revision> {
     /** A step of a transfer, which is never retried. */
-    ChangeVolumes(String reason, BiFunction<ClusterState, Instant, VolumeOperations.Outcome> operation) {
+    public ChangeVolumes(String reason, BiFunction<ClusterState, Instant, VolumeOperations.Outcome> operation) {
         this(new RequestId(UUID.randomUUID().toString()), reason, operation);
     }
 
-    Revision apply(ControlLoop loop) throws StatusException, InterruptedException {
+    public Revision apply(ControlLoop loop) throws StatusException, InterruptedException {
         return Replies.await(loop.submit(this));
     }
 

@@ -8,11 +8,11 @@ import io.stackctl.wire.proto.VolumeProgress;
 import java.time.Duration;
 
 /** Reports a transfer's progress to its client. As a guard, it ends the transfer when the client is gone. */
-final class ClientProgress implements Guard {
+public final class ClientProgress implements Guard {
     private final Outbox<VolumeProgress> client;
     private long reported = System.nanoTime();
 
-    ClientProgress(Outbox<VolumeProgress> client) {
+    public ClientProgress(Outbox<VolumeProgress> client) {
         this.client = client;
     }
 
@@ -23,26 +23,26 @@ final class ClientProgress implements Guard {
         }
     }
 
-    static StatusException gone() {
+    public static StatusException gone() {
         return Status.CANCELLED
                 .withDescription("the client disconnected or stalled")
                 .asException();
     }
 
-    void step(String text) throws StatusException, InterruptedException {
+    public void step(String text) throws StatusException, InterruptedException {
         send(VolumeProgress.newBuilder().setStep(text));
     }
 
-    void warn(String text) throws StatusException, InterruptedException {
+    public void warn(String text) throws StatusException, InterruptedException {
         send(VolumeProgress.newBuilder().setWarning(text));
     }
 
-    void committed(String text) throws StatusException, InterruptedException {
+    public void committed(String text) throws StatusException, InterruptedException {
         send(VolumeProgress.newBuilder().setCommitted(text));
     }
 
     /** Never waits: a client that does not read must not slow the copy down. */
-    void copied(long bytes, long expected) throws InterruptedException {
+    public void copied(long bytes, long expected) throws InterruptedException {
         if (System.nanoTime() - reported >= VolumeLimits.PROGRESS.toNanos()) {
             reported = System.nanoTime();
             var copied = VolumeBytesCopied.newBuilder().setBytes(bytes).setExpected(expected);

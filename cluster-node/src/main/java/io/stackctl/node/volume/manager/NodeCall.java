@@ -15,7 +15,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** The leader's side of one volume command on a node. Calls block, with backpressure in both directions. */
-final class NodeCall implements NodeCallback, AutoCloseable {
+public final class NodeCall implements NodeCallback, AutoCloseable {
     private final String hostname;
     private final Guard guard;
     private final Runnable onEnd;
@@ -53,7 +53,7 @@ final class NodeCall implements NodeCallback, AutoCloseable {
         return ready.getAsBoolean();
     }
 
-    void send(ExecInput.Builder input) throws StatusException, InterruptedException {
+    public void send(ExecInput.Builder input) throws StatusException, InterruptedException {
         guard.check();
         awaitReady(VolumeLimits.NODE_STALL);
         synchronized (this) {
@@ -75,7 +75,7 @@ final class NodeCall implements NodeCallback, AutoCloseable {
     }
 
     /** The next message; empty when the node has completed the command. Throws if the node refuses. */
-    Optional<ExecOutput> receive() throws StatusException, InterruptedException {
+    public Optional<ExecOutput> receive() throws StatusException, InterruptedException {
         long end = System.nanoTime() + VolumeLimits.NODE_STALL.toNanos();
         guard.check();
         while (true) {
@@ -98,12 +98,12 @@ final class NodeCall implements NodeCallback, AutoCloseable {
     }
 
     /** The next message of a command that is not complete yet. */
-    ExecOutput next() throws StatusException, InterruptedException {
+    public ExecOutput next() throws StatusException, InterruptedException {
         return receive().orElseThrow(this::lost);
     }
 
     /** Waits until the node has completed the command. */
-    void finish() throws StatusException, InterruptedException {
+    public void finish() throws StatusException, InterruptedException {
         if (receive().isPresent()) {
             throw lost();
         }

@@ -5,17 +5,17 @@ import io.grpc.StatusException;
 import java.util.regex.Pattern;
 
 /** The errors of the volume commands. */
-final class Refusals {
+public final class Refusals {
     /** The engine's rule. It also keeps a name from changing the path of a request to the engine. */
     private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9][a-zA-Z0-9_.-]{0,254}");
 
     private Refusals() {}
 
-    static StatusException refused(String reason) {
+    public static StatusException refused(String reason) {
         return Status.FAILED_PRECONDITION.withDescription(reason).asException();
     }
 
-    static String validName(String name) throws StatusException {
+    public static String validName(String name) throws StatusException {
         if (!NAME.matcher(name).matches()) {
             throw Status.INVALID_ARGUMENT
                     .withDescription("invalid volume name: use up to 255 letters, digits and _.-, starting with a"

@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Combines the recorded locations with what the nodes report. */
-final class VolumeListing {
+public final class VolumeListing {
     private VolumeListing() {}
 
     /** {@code wanted}: empty for all volumes. */
@@ -148,7 +148,7 @@ final class VolumeListing {
     }
 
     /** The mounts that refer to the volume, directly or through a template. */
-    static Stream<MountSpec.Volume> mounts(VolumeUsers users, String name) {
+    public static Stream<MountSpec.Volume> mounts(VolumeUsers users, String name) {
         return users.of(name).stream()
                 .flatMap(user -> AnonymousVolumes.mounts(user.spec()).stream()
                         .flatMap(mount -> mount instanceof MountSpec.Volume volume ? Stream.of(volume) : Stream.empty())

@@ -1,6 +1,7 @@
 package io.stackctl.node.volume.manager;
 
 import io.grpc.StatusException;
+import io.stackctl.cluster.BackupRepository;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.node.control.loop.Publisher;
@@ -27,7 +28,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /** Sends volume commands to the nodes. */
-final class VolumeNodes {
+public final class VolumeNodes {
     /** The log format of the first version whose agents know volume commands. */
     private static final int FORMAT = 7;
 
@@ -45,16 +46,20 @@ final class VolumeNodes {
     /** The volumes of the nodes that responded, and why the others did not. */
     record Survey(Map<NodeId, SortedMap<String, EngineVolumeMessage>> volumes, Map<NodeId, String> failures) {}
 
-    VolumeNodes(Publisher publisher, AgentService agents, CommandBroker broker) {
+    public VolumeNodes(Publisher publisher, AgentService agents, CommandBroker broker) {
         this.publisher = publisher;
         this.agents = agents;
         this.broker = broker;
     }
 
-    NodeCall open(NodeId node, VolumeCommand.Builder command, Guard guard)
+    public NodeCall open(NodeId node, VolumeCommand.Builder command, Guard guard)
             throws StatusException, InterruptedException {
         var hostname = VolumeReasons.name(publisher.state(), node);
         var session = session(node, hostname, guard);
+        if ((command.hasBackup() || command.hasDump() || command.hasRestore())
+                && session.formats() < BackupRepository.FORMAT) {
+            throw Refusals.refused("the daemon on node " + hostname + " is too old for backups; upgrade it");
+        }
         var id = UUID.randomUUID().toString();
         // A stream does not notice a cut cable, but the session does.
         Guard connected = () -> {

@@ -1,17 +1,15 @@
 package io.stackctl.node.volume.manager;
 
-import io.grpc.Context;
-import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.RequestId;
-import io.stackctl.node.control.containment.Bug;
 import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.loop.Publisher;
 import io.stackctl.node.control.rpc.Outbox;
 import io.stackctl.node.control.rpc.Replies;
+import io.stackctl.node.control.rpc.StreamingCalls;
 import io.stackctl.node.control.session.AgentService;
 import io.stackctl.node.control.session.CommandBroker;
 import io.stackctl.node.trust.Principal;
@@ -31,7 +29,6 @@ import io.stackctl.wire.proto.VolumeQuery;
 import io.stackctl.wire.proto.VolumeRead;
 import io.stackctl.wire.proto.VolumesGrpc;
 import java.util.List;
-import java.util.concurrent.Semaphore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,7 +39,8 @@ public final class VolumeService extends VolumesGrpc.VolumesImplBase {
     private final Publisher publisher;
     private final ControlLoop loop;
     private final VolumeNodes nodes;
-    private final Semaphore streams = new Semaphore(VolumeLimits.STREAMS);
+    private final StreamingCalls streams = new StreamingCalls(
+            VolumeLimits.STREAMS, "the cluster is already transferring " + VolumeLimits.STREAMS + " volumes");
 
     public VolumeService(Publisher publisher, ControlLoop loop, AgentService agents, CommandBroker broker) {
         this.publisher = publisher;
@@ -135,7 +133,7 @@ public final class VolumeService extends VolumesGrpc.VolumesImplBase {
     @Override
     public void exportVolume(ExportVolumeRequest request, StreamObserver<VolumeArchivePart> observer) {
         var client = new Outbox<>((ServerCallStreamObserver<VolumeArchivePart>) observer);
-        stream(client, () -> export(request, client));
+        streams.start(client, () -> export(request, client));
     }
 
     private void export(ExportVolumeRequest request, Outbox<VolumeArchivePart> client)
@@ -181,55 +179,17 @@ public final class VolumeService extends VolumesGrpc.VolumesImplBase {
         var call = (ServerCallStreamObserver<VolumeProgress>) observer;
         var parts = new ImportParts(call);
         var client = new Outbox<>(call);
-        stream(client, () -> transfer(client).importArchive(parts));
+        streams.start(client, () -> transfer(client).importArchive(parts));
         return parts;
     }
 
     @Override
     public void moveVolume(MoveVolumeRequest request, StreamObserver<VolumeProgress> observer) {
         var client = new Outbox<>((ServerCallStreamObserver<VolumeProgress>) observer);
-        stream(client, () -> transfer(client).move(request));
+        streams.start(client, () -> transfer(client).move(request));
     }
 
     private VolumeTransfer transfer(Outbox<VolumeProgress> client) {
         return new VolumeTransfer(publisher, loop, nodes, new ClientProgress(client));
-    }
-
-    private interface Work {
-        void run() throws StatusException, InterruptedException;
-    }
-
-    /** Runs the work on its own thread, because gRPC reports readiness and cancellation only after the method returns. */
-    private void stream(Outbox<?> client, Work work) {
-        if (!streams.tryAcquire()) {
-            client.fail(Status.RESOURCE_EXHAUSTED
-                    .withDescription(
-                            "the cluster is already transferring " + VolumeLimits.STREAMS + " volumes; try again later")
-                    .asException());
-            return;
-        }
-        // The fork keeps the caller but not the call's cancellation, after which a transfer still cleans up.
-        Thread.ofVirtual()
-                .name("volume-transfer")
-                .start(Context.current().fork().wrap(() -> {
-                    try {
-                        Bug.in(() -> run(client, work)).ifPresent(bug -> client.fail(Replies.internal(bug)));
-                    } finally {
-                        streams.release();
-                    }
-                }));
-    }
-
-    private static void run(Outbox<?> client, Work work) {
-        try {
-            work.run();
-            client.complete();
-        } catch (StatusException failure) {
-            client.fail(failure);
-        } catch (InterruptedException _) {
-            client.fail(Status.UNAVAILABLE
-                    .withDescription("the manager is stopping")
-                    .asException());
-        }
     }
 }

@@ -7,6 +7,7 @@ import static io.stackctl.cluster.Grant.Role.VIEW;
 import io.grpc.MethodDescriptor;
 import io.stackctl.cluster.Grant.Role;
 import io.stackctl.wire.proto.AttachMessage;
+import io.stackctl.wire.proto.BackupsGrpc;
 import io.stackctl.wire.proto.CommandsGrpc;
 import io.stackctl.wire.proto.CommitImageRequest;
 import io.stackctl.wire.proto.ControlGrpc;
@@ -67,6 +68,7 @@ final class CallExamples {
                         examples.objectWrites(),
                         examples.exec(),
                         examples.images(),
+                        examples.backups(),
                         examples.administration())
                 .flatMap(List::stream)
                 .toList();
@@ -231,6 +233,21 @@ final class CallExamples {
                 empty(DaemonGrpc.getRecoverClusterMethod(), ADMIN),
                 empty(DaemonGrpc.getUnlockClusterMethod(), ADMIN),
                 empty(DaemonGrpc.getMoveNodeMethod(), ADMIN));
+    }
+
+    private List<Example<?, ?>> backups() {
+        return List.of(
+                empty(BackupsGrpc.getDescribeBackupsMethod(), VIEW),
+                empty(BackupsGrpc.getListBackupsMethod(), VIEW),
+                empty(BackupsGrpc.getCreateBackupMethod(), DEPLOY),
+                empty(BackupsGrpc.getVerifyBackupMethod(), DEPLOY),
+                empty(BackupsGrpc.getRestoreBackupMethod(), DEPLOY),
+                empty(BackupsGrpc.getCancelRestoreMethod(), DEPLOY),
+                empty(BackupsGrpc.getExportDumpMethod(), DEPLOY),
+                empty(BackupsGrpc.getAddBackupRepositoryMethod(), ADMIN),
+                empty(BackupsGrpc.getUpdateBackupRepositoryMethod(), ADMIN),
+                empty(BackupsGrpc.getRemoveBackupRepositoryMethod(), ADMIN),
+                empty(BackupsGrpc.getPruneBackupsMethod(), ADMIN));
     }
 
     private List<Example<?, ?>> stackWrites() {

@@ -1,0 +1,75 @@
+package io.stackctl.node.backup.manager;
+
+import io.grpc.Status;
+import io.grpc.StatusException;
+import io.stackctl.backup.BackupSnapshot;
+import io.stackctl.backup.BackupSource;
+import io.stackctl.cluster.BackupStatus.Kind;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.node.control.loop.PolicyRefusals;
+import io.stackctl.node.control.rpc.Replies;
+import io.stackctl.node.trust.Principal;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.volume.VolumeUsers;
+import java.util.List;
+
+/** What a caller may do with backups. A target can be a stack, a service or a volume, so a call's rule cannot decide that. */
+record BackupAccess(Principal caller, ClusterState state) {
+    /** A stack of another cluster may have the same name and another owner. */
+    boolean sees(BackupSnapshot snapshot) {
+        return caller.grant().isAdmin()
+                || (snapshot.kind() != Kind.CLUSTER && snapshot.isFrom(state) && covers(snapshot.stacks()));
+    }
+
+    boolean sees(BackupSource source) {
+        return caller.grant().isAdmin() || (!source.services().isEmpty() && covers(source.stacks()));
+    }
+
+    boolean sees(VolumeUsers users, String volume) {
+        return caller.grant().isAdmin()
+                || covers(users.of(volume).stream()
+                        .map(user -> BackupSource.stack(user.spec()))
+                        .toList());
+    }
+
+    private boolean covers(List<String> stacks) {
+        return !stacks.isEmpty() && stacks.stream().allMatch(caller.grant()::covers);
+    }
+
+    void requireAdmin(String action) throws StatusException {
+        if (!caller.grant().isAdmin()) {
+            throw denied("but " + action + " needs role admin");
+        }
+    }
+
+    /** Replacing a volume's data needs the right to {@code exec} in every service that mounts it. */
+    void requireVolume(String volume) throws StatusException {
+        var users = VolumeUsers.of(state);
+        if (!sees(users, volume)) {
+            throw denied("which excludes volume " + volume + " unless only services of those stacks mount it");
+        }
+        for (var user : users.of(volume)) {
+            requireService(user.spec());
+        }
+    }
+
+    /** Reading a snapshot's data needs the same right in its services, as far as they still exist. */
+    void requireContents(BackupSnapshot snapshot) throws StatusException {
+        for (var service : state.services()) {
+            if (snapshot.services().contains(service.name())) {
+                requireService(state.spec(service));
+            }
+        }
+    }
+
+    private void requireService(ServiceSpec spec) throws StatusException {
+        var refusal = PolicyRefusals.ofAccess(caller.grant(), state, spec);
+        if (refusal.isPresent()) {
+            throw Replies.refused(refusal.get());
+        }
+    }
+
+    private StatusException denied(String why) {
+        return Status.PERMISSION_DENIED.withDescription(caller.denied(why)).asException();
+    }
+}

@@ -1,0 +1,252 @@
+package io.stackctl.node.backup.manager;
+
+import io.grpc.StatusException;
+import io.stackctl.backup.BackupJob;
+import io.stackctl.backup.BackupSnapshot;
+import io.stackctl.backup.BackupSource;
+import io.stackctl.backup.PlannedRestore;
+import io.stackctl.backup.RestoreOperations;
+import io.stackctl.backup.RestorePlanner;
+import io.stackctl.backup.RestoreRefusal;
+import io.stackctl.cluster.BackupStatus;
+import io.stackctl.cluster.BackupStatus.Kind;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.NodesNamed;
+import io.stackctl.cluster.RequestId;
+import io.stackctl.node.backup.manager.Reservations.Needs;
+import io.stackctl.node.backup.restic.Restic;
+import io.stackctl.node.control.rpc.Replies;
+import io.stackctl.node.trust.Principal;
+import io.stackctl.node.volume.manager.ChangeVolumes;
+import io.stackctl.node.volume.manager.Refusals;
+import io.stackctl.spec.AnonymousVolumes;
+import io.stackctl.spec.MountSpec;
+import io.stackctl.spec.RunOnce;
+import io.stackctl.volume.VolumeOperations.Outcome;
+import io.stackctl.volume.VolumeUsers;
+import io.stackctl.wire.proto.BackupSelector;
+import io.stackctl.wire.proto.CancelRestoreRequest;
+import io.stackctl.wire.proto.CreateBackupRequest;
+import io.stackctl.wire.proto.PruneBackupsRequest;
+import io.stackctl.wire.proto.RestoreBackupRequest;
+import java.io.OutputStream;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** The commands that take, check, restore and delete backups, for one caller. */
+record BackupCalls(Operation operation, Principal caller, Reservations reservations, BackupRunner runner) {
+    private BackupAccess access() {
+        return new BackupAccess(caller, operation.state());
+    }
+
+    void create(CreateBackupRequest request) throws StatusException, InterruptedException {
+        var target = request.getTarget();
+        var _ = OpenRepository.names(operation.state(), request.getRepository());
+        var all = BackupJob.all(operation.state()).stream()
+                .filter(job -> request.getRepository().isEmpty()
+                        ? !job.policies().isEmpty() || job.source().policies().isEmpty()
+                        : job.repository().equals(request.getRepository()))
+                .toList();
+        if (all.stream().noneMatch(job -> job.source().kind() == Kind.CLUSTER)) {
+            throw Refusals.refused(
+                    "the backup repository is read-only; change that with `stackctl backup repository update`");
+        }
+        var jobs = new ArrayList<BackupJob>();
+        for (var job : all) {
+            var source = job.source();
+            if (!source.services().isEmpty()
+                    && (target.isEmpty() || source.matches(target))
+                    && source.stacks().stream().anyMatch(caller.grant()::covers)) {
+                if (!access().sees(source)) {
+                    access().requireAdmin("pausing the other stacks that share volume "
+                            + source.names().getFirst());
+                }
+                jobs.add(job);
+            }
+        }
+        warnAboutOtherStorage(target);
+        if (jobs.isEmpty() && !(target.isEmpty() && caller.grant().isAdmin())) {
+            if (request.getIfAny()) {
+                return;
+            }
+            throw Replies.notFound("found no volume or dump to back up" + (target.isEmpty() ? "" : " for " + target)
+                    + "; name a stack, a service, or a local volume that a service mounts");
+        }
+        all.stream()
+                .filter(job ->
+                        request.getClusterState() && job.source().kind() == Kind.CLUSTER && access().sees(job.source()))
+                .forEach(jobs::add);
+        var id = BackupRunner.newId();
+        run(jobs, id);
+        operation.committed(id);
+    }
+
+    private void warnAboutOtherStorage(String target) throws StatusException, InterruptedException {
+        var state = caller.visible(operation.state());
+        for (var service : state.services()) {
+            var spec = state.spec(service);
+            if (RunOnce.source(spec).isEmpty()
+                    && List.of("", spec.name(), BackupSource.stack(spec)).contains(target)) {
+                for (var mount : AnonymousVolumes.mounts(spec)) {
+                    if (!mount.readOnly()
+                            && ((mount instanceof MountSpec.Bind bind
+                                            && !bind.source().endsWith(".sock"))
+                                    || (mount instanceof MountSpec.Volume volume && !volume.onNodeDisk()))) {
+                        operation.warn(spec.name() + ":" + mount.target()
+                                + " is not backed up, because it is not a named local volume");
+                    }
+                }
+            }
+        }
+    }
+
+    void prune(PruneBackupsRequest request) throws StatusException, InterruptedException {
+        var names = OpenRepository.names(operation.state(), request.getRepository());
+        var jobs = BackupJob.all(operation.state()).stream()
+                .filter(job -> job.source().kind() == Kind.PRUNE && names.contains(job.repository()))
+                .toList();
+        if (jobs.isEmpty()) {
+            throw Refusals.refused(
+                    "the cluster deletes nothing from an append-only or read-only repository; run `restic forget` with other credentials");
+        }
+        run(jobs, "");
+        operation.committed("Deleted the expired backups");
+    }
+
+    /** One failure does not keep the other jobs from running. */
+    private void run(List<BackupJob> jobs, String id) throws StatusException, InterruptedException {
+        var failures = new ArrayList<String>();
+        for (var planned : jobs) {
+            try (var _ = reservations.reserve(Needs.of(planned), operation)) {
+                // The volume may have moved while earlier jobs ran.
+                var job = BackupJob.all(operation.state()).stream()
+                        .filter(current -> current.key().equals(planned.key())
+                                && Needs.of(current).equals(Needs.of(planned))
+                                && access().sees(current.source()))
+                        .findFirst()
+                        .orElseThrow(
+                                () -> Refusals.refused(
+                                        planned.source().subjects().getFirst().text()
+                                                + " was not started, because its services have changed; run the command again"));
+                runner.run(job, id, operation);
+            } catch (StatusException failure) {
+                operation.check();
+                failures.add(Operation.reason(failure));
+            }
+        }
+        if (!failures.isEmpty()) {
+            throw Refusals.refused(String.join("\n", failures));
+        }
+    }
+
+    void verify(BackupSelector selector) throws StatusException, InterruptedException {
+        if (selector.getTarget().isEmpty() && selector.getId().isEmpty()) {
+            access().requireAdmin("checking a whole repository");
+            for (var name : OpenRepository.names(operation.state(), selector.getRepository())) {
+                try (var _ = reservations.reserve(Needs.repository(name, true), operation)) {
+                    operation.step("Reading all data of repository " + name);
+                    OpenRepository.of(operation.state(), name).use(operation, Restic::check);
+                    operation.committed("Repository " + name + " is intact");
+                }
+            }
+            return;
+        }
+        var newest = new TreeMap<String, BackupSnapshot>();
+        SnapshotSelection.read(selector, access(), operation)
+                .unambiguous()
+                .ofTarget()
+                .forEach(snapshot -> snapshot.subjects()
+                        .forEach(subject -> newest.put(BackupStatus.key(snapshot.repository(), subject), snapshot)));
+        for (var snapshot : new LinkedHashSet<>(newest.values())) {
+            try (var _ = reservations.reserve(Needs.repository(snapshot.repository(), false), operation)) {
+                var contents =
+                        snapshot.subjects().stream().map(BackupSnapshot::path).collect(Collectors.joining(", "))
+                                + " in backup " + snapshot.backup();
+                operation.step("Reading " + contents);
+                // Restic checks the hash of everything that it reads.
+                OpenRepository.of(operation.state(), snapshot.repository())
+                        .use(operation, restic -> restic.dump(snapshot.id(), "/", OutputStream.nullOutputStream()));
+                operation.committed(
+                        "Verified " + contents + " of " + snapshot.time().truncatedTo(ChronoUnit.SECONDS));
+            }
+        }
+    }
+
+    void restore(RestoreBackupRequest request) throws StatusException, InterruptedException {
+        var selector = request.getBackup();
+        var asStack = request.getAsStack().isEmpty()
+                ? Optional.<String>empty()
+                : Optional.of(Refusals.validName(request.getAsStack()));
+        var options = new RestorePlanner.Options(
+                Refusals.validName(selector.getTarget()),
+                asStack,
+                node(request.getNode()),
+                !selector.getId().isEmpty() || !selector.getNode().isEmpty());
+        var snapshots = SnapshotSelection.read(selector, access(), operation)
+                .unambiguous()
+                .snapshots();
+        var state = operation.state();
+        RestorePlanner.Plan plan;
+        try {
+            plan = RestorePlanner.plan(state, snapshots, options);
+        } catch (RestoreRefusal refusal) {
+            throw Refusals.refused(String.valueOf(refusal.getMessage()));
+        }
+        for (var one : plan.restores()) {
+            access().requireVolume(one.volume());
+            access().requireContents(RestoreRunner.snapshot(one, snapshots));
+        }
+        for (var warning : plan.warnings()) {
+            operation.warn(warning);
+        }
+        if (request.getDryRun()) {
+            for (var one : plan.restores()) {
+                operation.step(
+                        "Would restore " + RestoreRunner.describe(state, one, RestoreRunner.snapshot(one, snapshots)));
+            }
+            return;
+        }
+        var restore = new RestoreRunner(runner.nodes(), operation, plan.restores());
+        try (var _ = reservations.reserve(Needs.of(plan.restores()), operation)) {
+            restore.start(state, snapshots);
+        }
+        if (!request.getDetach()) {
+            restore.awaitServices();
+        }
+    }
+
+    private Optional<NodeId> node(String name) throws StatusException {
+        if (name.isEmpty()) {
+            return Optional.empty();
+        }
+        var named = NodesNamed.of(operation.state().nodes().values().toList(), name);
+        return Optional.of(named.only()
+                .orElseThrow(() -> Replies.notFound(named.ambiguity().orElse("no such node: " + name)))
+                .id());
+    }
+
+    ChangeVolumes cancel(CancelRestoreRequest request) throws StatusException {
+        var target = Refusals.validName(request.getTarget());
+        var users = VolumeUsers.of(operation.state());
+        var restores = PlannedRestore.all(operation.state()).stream()
+                .filter(one -> one.volume().equals(target)
+                        || users.of(one.volume()).stream()
+                                .anyMatch(user -> List.of(user.spec().name(), BackupSource.stack(user.spec()))
+                                        .contains(target)))
+                .toList();
+        for (var one : restores) {
+            access().requireVolume(one.volume());
+        }
+        return new ChangeVolumes(
+                new RequestId(request.getRequestId()),
+                "cancel the restore of " + target,
+                (state, _) -> restores.stream().anyMatch(one -> one.isIn(state))
+                        ? new Outcome.Accepted(RestoreOperations.cancel(state, restores))
+                        : new Outcome.Refused(target + " has no unfinished restore; see `stackctl backup status`"));
+    }
+}

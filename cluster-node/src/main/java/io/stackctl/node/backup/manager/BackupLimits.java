@@ -1,0 +1,38 @@
+package io.stackctl.node.backup.manager;
+
+import java.time.Duration;
+
+/** Limits for backups on a manager. */
+final class BackupLimits {
+    static final int REPOSITORIES = 10;
+
+    /** The size of a repository's location, credentials and CA certificate. */
+    static final int ACCESS_BYTES = 64 << 10;
+
+    /** Concurrent commands of clients. Each may run restic on the leader. */
+    static final int CALLS = 8;
+
+    /** Scheduled backups and resumed restores that run at a time, for each repository. */
+    static final int JOBS = 4;
+
+    /** How often the leader checks what is due. */
+    static final Duration SCHEDULE_POLL = Duration.ofSeconds(1);
+
+    /** How often a wait checks whether it is still needed. */
+    static final Duration POLL = Duration.ofMillis(100);
+
+    /** How long a command waits for another one on the same volume, node or repository. */
+    static final Duration QUEUE = Duration.ofHours(1);
+
+    /** How long tasks may take to stop. */
+    static final Duration TASKS = Duration.ofMinutes(15);
+
+    /** How long a restore waits for the services to run again. */
+    static final Duration STARTING = Duration.ofMinutes(5);
+
+    static final Duration CLIENT_STALL = Duration.ofMinutes(5);
+    static final Duration FIRST_RESTORE_RETRY = Duration.ofSeconds(2);
+    static final Duration LONGEST_RESTORE_RETRY = Duration.ofMinutes(10);
+
+    private BackupLimits() {}
+}

@@ -1,0 +1,130 @@
+package io.stackctl.node.backup.manager;
+
+import io.grpc.StatusException;
+import io.stackctl.backup.BackupJob;
+import io.stackctl.backup.BackupSchedule;
+import io.stackctl.backup.BackupSnapshot;
+import io.stackctl.backup.Retention;
+import io.stackctl.node.backup.restic.Restic;
+import io.stackctl.node.control.containment.Bug;
+import io.stackctl.node.control.rpc.Replies;
+import io.stackctl.node.volume.manager.Refusals;
+import io.stackctl.node.volume.manager.VolumeNodes;
+import io.stackctl.volume.VolumeReasons;
+import io.stackctl.wire.proto.DumpBackup;
+import io.stackctl.wire.proto.VolumeBackup;
+import io.stackctl.wire.proto.VolumeCommand;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs one job, and records its result. The caller holds its reservation. */
+record BackupRunner(VolumeNodes nodes, ClusterArchive archive) {
+    private static final Logger LOG = LoggerFactory.getLogger(BackupRunner.class);
+
+    static String newId() {
+        return UUID.randomUUID().toString().substring(0, 8);
+    }
+
+    void run(BackupJob job, String id, Operation operation) throws StatusException, InterruptedException {
+        var began = Instant.now();
+        var work = job.source().subjects().getFirst().text();
+        try {
+            attempt(job, id, operation);
+        } catch (StatusException failure) {
+            // A client that has left, or a new leader, is no failure of the backup.
+            operation.check();
+            var error = BackupSchedule.summary(Operation.reason(failure));
+            LOG.warn("{} failed: {}", work, error);
+            operation.store(
+                    "record " + work,
+                    state -> BackupSchedule.finished(state, job, began, Instant.now(), Optional.of(error)));
+            throw Refusals.refused(work + " failed: " + Operation.reason(failure));
+        }
+        LOG.info("completed {} in repository {}", work, job.repository());
+        operation.store(
+                "record " + work, state -> BackupSchedule.finished(state, job, began, Instant.now(), Optional.empty()));
+    }
+
+    private void attempt(BackupJob job, String id, Operation operation) throws StatusException, InterruptedException {
+        var state = operation.state();
+        var source = job.source();
+        var obstacle = job.missingRepository(state).or(source::obstacle);
+        if (obstacle.isPresent()) {
+            throw Refusals.refused(obstacle.get());
+        }
+        var repository = OpenRepository.of(state, job.repository());
+        var tags = source.tags(state, id, operation.client().isPresent());
+        try {
+            switch (source.kind()) {
+                case VOLUME ->
+                    onNode(
+                            job,
+                            operation,
+                            VolumeCommand.newBuilder()
+                                    .setBackup(VolumeBackup.newBuilder()
+                                            .setRepository(repository.access())
+                                            .addAllTags(tags)
+                                            .addAllVolumes(source.names())
+                                            .setMaxPauseMillis(job.maxPause().toMillis())
+                                            .setLiveFallback(job.liveFallback())));
+                case DUMP ->
+                    onNode(
+                            job,
+                            operation,
+                            VolumeCommand.newBuilder()
+                                    .setDump(DumpBackup.newBuilder()
+                                            .setRepository(repository.access())
+                                            .addAllTags(tags)
+                                            .setContainerId(source.container())
+                                            .addAllCommand(List.of(
+                                                    "/bin/sh",
+                                                    "-c",
+                                                    source.policies().getFirst().command()))
+                                            .setFile(BackupSnapshot.path(
+                                                    source.subjects().getFirst()))));
+                case CLUSTER -> {
+                    operation.step("Saving the cluster state and images to " + job.repository());
+                    archive.save(state, repository, tags, operation);
+                }
+                case PRUNE -> prune(job.repository(), repository, operation);
+            }
+        } catch (RuntimeException bug) {
+            throw Replies.internal(Bug.of(bug));
+        }
+    }
+
+    private void onNode(BackupJob job, Operation operation, VolumeCommand.Builder command)
+            throws StatusException, InterruptedException {
+        var node = job.source().node().orElseThrow();
+        var hostname = VolumeReasons.name(operation.state(), node);
+        operation.step("Saving " + (command.hasDump() ? "a dump of " : "")
+                + String.join(", ", job.source().names()) + " from " + hostname + " to " + job.repository());
+        String saved;
+        try (var call = nodes.open(node, command, operation)) {
+            saved = operation.result(call).getSnapshot();
+        }
+        var restic = new Restic(
+                OpenRepository.of(operation.state(), job.repository()).access());
+        if (!OpenRepository.run(operation, () -> restic.has(saved))) {
+            throw Refusals.refused("the leader cannot find the snapshot that node " + hostname
+                    + " saved; the repository's location must be the same storage on every node");
+        }
+    }
+
+    private static void prune(String name, OpenRepository repository, Operation operation)
+            throws StatusException, InterruptedException {
+        var snapshots = repository.snapshots(operation);
+        var expired = Retention.expired(operation.state(), name, snapshots, Instant.now());
+        operation.step("Deleting " + expired.size() + " of " + snapshots.size() + " snapshots from " + name);
+        if (!expired.isEmpty()) {
+            repository.use(
+                    operation,
+                    restic -> restic.forget(
+                            expired.stream().map(BackupSnapshot::id).toList()));
+        }
+    }
+}

@@ -1,0 +1,91 @@
+package io.stackctl.node.backup.manager;
+
+import io.grpc.StatusException;
+import io.stackctl.backup.BackupSnapshot;
+import io.stackctl.cluster.BackupStatus.Kind;
+import io.stackctl.cluster.BackupStatus.Subject;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.StoredImage;
+import io.stackctl.node.store.BackupFile;
+import io.stackctl.node.store.BackupLabel;
+import io.stackctl.node.store.DurableFiles;
+import io.stackctl.node.volume.manager.Guard;
+import io.stackctl.node.volume.manager.Refusals;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Saves the cluster state and the stored images as one snapshot. The state is a file as from {@code cluster backup}, so
+ * the key that nodes have for the repository does not open it.
+ *
+ * @param images this manager's directory of image layers; empty if it has no disk
+ */
+record ClusterArchive(NodeId self, Optional<Path> images) {
+    static final String STATE_FILE = BackupSnapshot.path(Subject.of(Kind.CLUSTER));
+
+    static List<StoredImage.Blob> blobs(ClusterState state) {
+        return state.images()
+                .values()
+                .flatMap(image -> image.blobs().stream())
+                .distinct()
+                .toList();
+    }
+
+    /** The names of the images of which the directory lacks a layer. */
+    static List<String> incompleteImages(ClusterState state, Path directory) {
+        return state.images()
+                .values()
+                .filter(image -> image.blobs().stream()
+                        .anyMatch(blob ->
+                                !Files.isRegularFile(directory.resolve(blob.digest()), LinkOption.NOFOLLOW_LINKS)))
+                .map(StoredImage::name)
+                .distinct()
+                .toList();
+    }
+
+    void save(ClusterState state, OpenRepository repository, List<String> tags, Guard guard)
+            throws StatusException, InterruptedException {
+        var layers = images.orElseThrow(() -> Refusals.refused("this manager has no data directory"))
+                .toAbsolutePath();
+        var file = layers.resolveSibling(STATE_FILE);
+        var now = Instant.now();
+        var missing = new TreeSet<>(incompleteImages(state, layers));
+        repository.use(guard, restic -> {
+            try {
+                DurableFiles.createPrivateDirectory(layers);
+                try (var output = Files.newOutputStream(file)) {
+                    BackupFile.write(output, state, BackupLabel.of(state, self, now), repository.passphrase());
+                }
+                long size = Files.size(file)
+                        + blobs(state).stream()
+                                .mapToLong(StoredImage.Blob::size)
+                                .sum();
+                var _ = restic.backupImmutable(
+                        Objects.requireNonNull(layers.getParent()),
+                        List.of(STATE_FILE, String.valueOf(layers.getFileName())),
+                        Stream.concat(
+                                        tags.stream(),
+                                        Stream.of(
+                                                BackupSnapshot.tag(BackupSnapshot.TIME, now),
+                                                BackupSnapshot.tag(BackupSnapshot.SIZE, size)))
+                                .toList());
+            } finally {
+                Files.deleteIfExists(file);
+            }
+        });
+        // A layer can also be collected during the upload.
+        missing.addAll(incompleteImages(state, layers));
+        if (!missing.isEmpty()) {
+            throw Refusals.refused("the state was saved without image " + missing.first()
+                    + ", of which the leader lacks a layer; push or remove the image if this persists");
+        }
+    }
+}

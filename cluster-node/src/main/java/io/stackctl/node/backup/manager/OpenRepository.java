@@ -1,0 +1,140 @@
+package io.stackctl.node.backup.manager;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.grpc.StatusException;
+import io.stackctl.backup.BackupSnapshot;
+import io.stackctl.cluster.BackupRepository;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.node.backup.restic.Restic;
+import io.stackctl.node.control.request.ContentVault;
+import io.stackctl.node.control.rpc.Replies;
+import io.stackctl.node.store.Passphrase;
+import io.stackctl.node.volume.manager.Guard;
+import io.stackctl.node.volume.manager.Refusals;
+import io.stackctl.wire.proto.BackupRepositorySecrets;
+import io.stackctl.wire.proto.ResticAccess;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
+
+/** A repository with its decrypted secrets. */
+final class OpenRepository {
+    private final String name;
+    private final BackupRepositorySecrets secrets;
+
+    /** Work that blocks on a program. */
+    interface Call<T> {
+        T run() throws IOException, InterruptedException;
+    }
+
+    /** Work with this repository that has no result. */
+    interface Use {
+        void run(Restic restic) throws IOException, InterruptedException;
+    }
+
+    OpenRepository(String name, BackupRepositorySecrets secrets) {
+        this.name = name;
+        this.secrets = secrets;
+    }
+
+    static BackupRepository stored(ClusterState state, String name) throws StatusException {
+        return state.backupRepositories()
+                .get(name)
+                .orElseThrow(() -> Replies.notFound("no such backup repository; see `stackctl backup repository ls`"));
+    }
+
+    /** The repository of that name, or all if it is empty. */
+    static List<String> names(ClusterState state, String name) throws StatusException {
+        if (state.backupRepositories().isEmpty()) {
+            throw Refusals.refused(
+                    "the cluster has no backup repository; add one with `stackctl backup repository add`");
+        }
+        return name.isEmpty()
+                ? state.backupRepositories().keys().toList()
+                : List.of(stored(state, name).name());
+    }
+
+    static OpenRepository of(ClusterState state, String name) throws StatusException {
+        try {
+            return new OpenRepository(
+                    name,
+                    BackupRepositorySecrets.parseFrom(
+                            vault(state).open(purpose(name), stored(state, name).sealedAccess())));
+        } catch (InvalidProtocolBufferException impossible) {
+            throw new IllegalStateException("cannot decode the secrets of backup repository " + name, impossible);
+        }
+    }
+
+    BackupRepository sealed(ClusterState state, String id, BackupRepository.Mode mode, Optional<String> defaultPolicy) {
+        return new BackupRepository(
+                name,
+                id,
+                Restic.display(access().getLocation()),
+                vault(state).seal(purpose(name), secrets.toByteArray()),
+                mode,
+                defaultPolicy);
+    }
+
+    private static ContentVault vault(ClusterState state) {
+        return new ContentVault(state.settings().contentKey().orElseThrow());
+    }
+
+    /** The space keeps it apart from the name of any secret. */
+    private static String purpose(String name) {
+        return "backup repository " + name;
+    }
+
+    ResticAccess access() {
+        return secrets.getForNodes();
+    }
+
+    Passphrase passphrase() {
+        return new Passphrase(secrets.getPassphrase());
+    }
+
+    /** The snapshots that stackctl took and that have all these tags, oldest first. */
+    List<BackupSnapshot> snapshots(Guard guard, String... tags) throws StatusException, InterruptedException {
+        var required =
+                Stream.concat(Stream.of(BackupSnapshot.MARKER), Stream.of(tags)).toList();
+        return run(guard, () -> new Restic(access()).snapshots(required)).stream()
+                .flatMap(snapshot -> BackupSnapshot.read(name, snapshot.id(), snapshot.tags()).stream())
+                .sorted(BackupSnapshot.OLDEST_FIRST)
+                .toList();
+    }
+
+    void use(Guard guard, Use use) throws StatusException, InterruptedException {
+        var _ = run(guard, () -> {
+            use.run(new Restic(access()));
+            return true;
+        });
+    }
+
+    /** Interrupts the call when the guard fails. A virtual thread would occupy its carrier while it waits for a pipe. */
+    static <T> T run(Guard guard, Call<T> call) throws StatusException, InterruptedException {
+        try (var thread = Executors.newSingleThreadExecutor(
+                Thread.ofPlatform().daemon().name("restic").factory())) {
+            var result = thread.submit(call::run);
+            try {
+                while (true) {
+                    try {
+                        return result.get(BackupLimits.POLL.toNanos(), TimeUnit.NANOSECONDS);
+                    } catch (TimeoutException _) {
+                        guard.check();
+                    }
+                }
+            } finally {
+                result.cancel(true);
+            }
+        } catch (ExecutionException failure) {
+            if (failure.getCause() instanceof IOException cause) {
+                throw Refusals.refused(String.valueOf(cause.getMessage()));
+            }
+            throw new IllegalStateException(failure);
+        }
+    }
+}

@@ -1,0 +1,123 @@
+package io.stackctl.node.backup.manager;
+
+import io.grpc.Status;
+import io.grpc.StatusException;
+import io.stackctl.backup.BackupSchedule;
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.node.control.loop.ControlLoop;
+import io.stackctl.node.control.loop.Publisher;
+import io.stackctl.node.control.rpc.Replies;
+import io.stackctl.node.volume.manager.ChangeVolumes;
+import io.stackctl.node.volume.manager.ClientProgress;
+import io.stackctl.node.volume.manager.Guard;
+import io.stackctl.node.volume.manager.NodeCall;
+import io.stackctl.node.volume.manager.Refusals;
+import io.stackctl.volume.VolumeOperations.Outcome;
+import io.stackctl.wire.proto.BackupResult;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** One backup operation on the leader. It ends when its client is gone, or when this manager's term does. */
+record Operation(Publisher publisher, ControlLoop loop, OptionalLong term, Optional<ClientProgress> client)
+        implements Guard {
+    private static final Logger LOG = LoggerFactory.getLogger(Operation.class);
+
+    static Operation begin(Publisher publisher, ControlLoop loop, Optional<ClientProgress> client) {
+        return new Operation(publisher, loop, loop.leadership(), client);
+    }
+
+    /** For steps that must complete even if the client disconnects. */
+    Operation withoutClient() {
+        return new Operation(publisher, loop, term, Optional.empty());
+    }
+
+    ClusterState state() {
+        return publisher.state();
+    }
+
+    @Override
+    public void check() throws StatusException {
+        if (term.isEmpty() || !loop.leadership().equals(term)) {
+            throw Status.UNAVAILABLE
+                    .withDescription(Replies.unknown("the leader has changed"))
+                    .asException();
+        }
+        if (client.isPresent()) {
+            client.get().check();
+        }
+    }
+
+    void step(String text) throws StatusException, InterruptedException {
+        if (client.isPresent()) {
+            client.get().step(text);
+        }
+    }
+
+    void warn(String text) throws StatusException, InterruptedException {
+        if (client.isPresent()) {
+            client.get().warn(text);
+        } else {
+            LOG.warn("{}", BackupSchedule.summary(text));
+        }
+    }
+
+    void committed(String text) throws StatusException, InterruptedException {
+        if (client.isPresent()) {
+            client.get().committed(text);
+        }
+    }
+
+    /** Commits the changes, and waits until {@link #state} has them. */
+    void apply(String reason, Function<ClusterState, Outcome> change) throws StatusException, InterruptedException {
+        var detached = withoutClient();
+        detached.check();
+        var revision = new ChangeVolumes(reason, (state, _) -> change.apply(state)).apply(loop);
+        detached.await(() -> state().revision().compareTo(revision) >= 0, "the cluster did not respond in time");
+    }
+
+    void store(String reason, Function<ClusterState, List<Change>> changes)
+            throws StatusException, InterruptedException {
+        apply(reason, changes.andThen(Outcome.Accepted::new));
+    }
+
+    void await(BooleanSupplier condition, String timeout) throws StatusException, InterruptedException {
+        long end = System.nanoTime() + BackupLimits.TASKS.toNanos();
+        while (!condition.getAsBoolean()) {
+            pause(end, timeout);
+        }
+    }
+
+    void pause(long end, String timeout) throws StatusException, InterruptedException {
+        check();
+        if (System.nanoTime() - end > 0) {
+            throw Refusals.refused(timeout);
+        }
+        TimeUnit.NANOSECONDS.sleep(BackupLimits.POLL.toNanos());
+    }
+
+    /** Skips a node's signs of life, and passes its warnings on. */
+    BackupResult result(NodeCall call) throws StatusException, InterruptedException {
+        var output = call.next();
+        while (!output.hasBackup()) {
+            output = call.next();
+        }
+        for (var warning : output.getBackup().getWarningsList()) {
+            warn(warning);
+        }
+        return output.getBackup();
+    }
+
+    static String reason(StatusException failure) {
+        return Objects.requireNonNullElse(
+                failure.getStatus().getDescription(),
+                failure.getStatus().getCode().name());
+    }
+}

@@ -1,0 +1,169 @@
+package io.stackctl.node.backup.manager;
+
+import io.grpc.Context;
+import io.grpc.StatusException;
+import io.stackctl.backup.BackupSnapshot;
+import io.stackctl.backup.RecoveryPlan;
+import io.stackctl.cluster.BackupRepository;
+import io.stackctl.cluster.BackupStatus.Kind;
+import io.stackctl.cluster.BackupStatus.Subject;
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Node;
+import io.stackctl.node.backup.restic.Restic;
+import io.stackctl.node.control.api.BackupMessages;
+import io.stackctl.node.store.BackupFile;
+import io.stackctl.node.store.DurableFiles;
+import io.stackctl.node.store.StoreException;
+import io.stackctl.node.trust.Principal;
+import io.stackctl.node.volume.manager.ClientProgress;
+import io.stackctl.node.volume.manager.Refusals;
+import io.stackctl.wire.proto.BackupRepositorySecrets;
+import io.stackctl.wire.proto.BackupSelector;
+import io.stackctl.wire.proto.RepositoryRestoreMessage;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A cluster's state and images, downloaded from a repository to a host that belongs to no cluster. */
+public final class RepositoryRecovery implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(RepositoryRecovery.class);
+
+    private final RepositoryRestoreMessage options;
+    private final Path images;
+    private final Path staging;
+    private final List<String> warnings = new ArrayList<>();
+
+    /** {@code images}: the directory in which the manager will look for image layers. */
+    public RepositoryRecovery(RepositoryRestoreMessage options, Path images) {
+        this.options = options;
+        this.images = images;
+        this.staging = images.toAbsolutePath().resolveSibling("recovery-staging");
+    }
+
+    /** Returns the saved state, with a restore for each volume of a node that does not return. */
+    public BackupFile.Content download() throws StatusException, StoreException, IOException, InterruptedException {
+        if (options.getReadOnly() && options.getKeepWorkers()) {
+            throw Refusals.refused(
+                    "--read-only is for a drill, which must not contact the original workers; omit --keep-workers");
+        }
+        var passphrase = BackupMessages.passphrase(options.getAccess().getPassword());
+        var prepared =
+                OpenRepository.run(RepositoryRecovery::requireClient, () -> Restic.prepare(options.getAccess(), true));
+        var secrets = BackupRepositorySecrets.newBuilder()
+                .setPassphrase(passphrase.text())
+                .setForNodes(prepared.forNodes())
+                .build();
+        var repository = new OpenRepository("", secrets);
+        var selector = BackupSelector.newBuilder().setCluster(options.getCluster());
+        if (options.hasAt()) {
+            selector.setAt(options.getAt());
+        }
+        var states = repository.snapshots(
+                RepositoryRecovery::requireClient,
+                BackupSnapshot.tag("subject", Subject.of(Kind.CLUSTER).key()));
+        var newest = new SnapshotSelection(
+                        selector.build(), SnapshotSelection.filter(selector.build(), states), List.of())
+                .unambiguous()
+                .snapshots()
+                .getLast();
+        DurableFiles.remove(staging);
+        DurableFiles.createPrivateDirectory(staging);
+        repository.use(RepositoryRecovery::requireClient, restic -> restic.restore(newest.id(), staging));
+        var file = staging.resolve(ClusterArchive.STATE_FILE);
+        if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
+                || !Files.isDirectory(layers(), LinkOption.NOFOLLOW_LINKS)) {
+            throw Refusals.refused(
+                    "the cluster backup of " + newest.time() + " is incomplete; select an earlier one with --at");
+        }
+        var content = BackupFile.read(file, passphrase);
+        var state = withRepositories(content.state(), prepared.id(), secrets);
+        var volumes = SnapshotSelection.read(
+                selector.setCluster(content.label().cluster().value()).build(),
+                new BackupAccess(Principal.DAEMON, state),
+                RepositoryRecovery::requireClient);
+        var plan = RecoveryPlan.of(
+                state,
+                id -> state.nodes().get(id).filter(this::keeps).isEmpty(),
+                volumes.snapshots(),
+                options.getNodes());
+        warnings.addAll(volumes.failures());
+        warnings.addAll(plan.warnings());
+        ClusterArchive.incompleteImages(state, layers())
+                .forEach(name -> warnings.add("the backup lacks a layer of image " + name + "; push it again"));
+        return new BackupFile.Content(content.label(), state.with(plan.changes()));
+    }
+
+    /** The repository may have another location or other credentials by now. A drill also sends no notifications. */
+    private ClusterState withRepositories(ClusterState saved, String id, BackupRepositorySecrets secrets) {
+        var known = saved.backupRepositories()
+                .values()
+                .filter(repository -> repository.id().equals(id))
+                .findFirst();
+        var name = known.map(BackupRepository::name).orElse("recovered");
+        var state = saved.with(new Change.PutBackupRepository(new OpenRepository(name, secrets)
+                .sealed(
+                        saved,
+                        id,
+                        known.map(BackupRepository::mode).orElse(BackupRepository.Mode.READ_ONLY),
+                        known.flatMap(BackupRepository::defaultPolicy))));
+        return options.getReadOnly()
+                ? state.with(Stream.<Change>concat(
+                                state.backupRepositories()
+                                        .values()
+                                        .map(repository -> new Change.PutBackupRepository(
+                                                repository.with(BackupRepository.Mode.READ_ONLY))),
+                                state.webhooks().keys().map(Change.RemoveWebhook::new))
+                        .toList())
+                : state;
+    }
+
+    private static void requireClient() throws StatusException {
+        if (Context.current().isCancelled()) {
+            throw ClientProgress.gone();
+        }
+    }
+
+    /** Whether the node stays in the cluster, with its volumes. */
+    public boolean keeps(Node node) {
+        return options.getKeepWorkers() && node.role() == Node.Role.WORKER;
+    }
+
+    public List<String> warnings() {
+        return List.copyOf(warnings);
+    }
+
+    private Path layers() {
+        return staging.resolve(String.valueOf(images.getFileName()));
+    }
+
+    public void installImages(ClusterState state) throws IOException {
+        DurableFiles.createPrivateDirectory(images);
+        for (var blob : ClusterArchive.blobs(state)) {
+            var file = layers().resolve(blob.digest());
+            if (Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+                try (var channel = FileChannel.open(file)) {
+                    channel.force(true);
+                }
+                Files.move(file, images.resolve(blob.digest()));
+            }
+        }
+        DurableFiles.syncDirectory(images);
+    }
+
+    @Override
+    public void close() {
+        try {
+            DurableFiles.remove(staging);
+        } catch (IOException failure) {
+            LOG.warn("cannot remove {}: {}", staging, failure.getMessage());
+        }
+    }
+}

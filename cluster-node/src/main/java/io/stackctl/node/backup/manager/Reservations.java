@@ -1,0 +1,96 @@
+package io.stackctl.node.backup.manager;
+
+import io.grpc.StatusException;
+import io.stackctl.backup.BackupJob;
+import io.stackctl.backup.PlannedRestore;
+import io.stackctl.cluster.BackupStatus.Kind;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Keeps the leader's operations from using the same volume, node or repository at once. */
+final class Reservations {
+    private final List<Reservation> held = new ArrayList<>();
+
+    /** The names that an operation needs for itself, and those that it can share with others. */
+    record Needs(List<String> exclusive, List<String> shared) {
+        /** A node takes one backup at a time, which limits the space for mirrors. Restic prunes only an unused repository. */
+        static Needs of(BackupJob job) {
+            var repository = List.of("repository " + job.repository());
+            return job.source().kind() == Kind.PRUNE
+                    ? new Needs(repository, List.of())
+                    : new Needs(
+                            Stream.concat(
+                                            job.source().names().stream()
+                                                    .map(name -> job.source().kind() + " " + name),
+                                            job.source().node().map(node -> "node " + node).stream())
+                                    .toList(),
+                            repository);
+        }
+
+        static Needs of(List<PlannedRestore> restores) {
+            return new Needs(
+                    restores.stream()
+                            .map(one -> Kind.VOLUME + " " + one.volume())
+                            .toList(),
+                    restores.stream()
+                            .map(one -> "repository " + one.restore().repository())
+                            .toList());
+        }
+
+        static Needs repository(String name, boolean exclusive) {
+            var names = List.of("repository " + name);
+            return exclusive ? new Needs(names, List.of()) : new Needs(List.of(), names);
+        }
+
+        private boolean excludes(Needs other) {
+            return !Collections.disjoint(exclusive, other.exclusive)
+                    || !Collections.disjoint(exclusive, other.shared)
+                    || !Collections.disjoint(shared, other.exclusive);
+        }
+    }
+
+    final class Reservation implements AutoCloseable {
+        private final Needs needs;
+
+        private Reservation(Needs needs) {
+            this.needs = needs;
+        }
+
+        @Override
+        public void close() {
+            synchronized (Reservations.this) {
+                held.remove(this);
+            }
+        }
+    }
+
+    synchronized Optional<Reservation> tryReserve(Needs needs) {
+        if (held.stream().anyMatch(other -> other.needs.excludes(needs))) {
+            return Optional.empty();
+        }
+        held.add(new Reservation(needs));
+        return Optional.of(held.getLast());
+    }
+
+    synchronized long users(String repository) {
+        return held.stream()
+                .filter(other -> other.needs.excludes(Needs.repository(repository, true)))
+                .count();
+    }
+
+    Reservation reserve(Needs needs, Operation operation) throws StatusException, InterruptedException {
+        var reservation = tryReserve(needs);
+        if (reservation.isEmpty()) {
+            operation.step("Waiting for another backup operation");
+        }
+        for (long end = System.nanoTime() + BackupLimits.QUEUE.toNanos();
+                reservation.isEmpty();
+                reservation = tryReserve(needs)) {
+            operation.pause(end, "another backup operation is still running; try again later");
+        }
+        return reservation.get();
+    }
+}

@@ -1,0 +1,55 @@
+package io.stackctl.node.control.rpc;
+
+import io.grpc.Context;
+import io.grpc.Status;
+import io.grpc.StatusException;
+import io.stackctl.node.control.containment.Bug;
+import java.util.concurrent.Semaphore;
+
+/** Runs a limited number of calls with a streamed response. */
+public final class StreamingCalls {
+    private final Semaphore streams;
+    private final String busy;
+
+    /** {@code busy}: the reason that a call beyond the limit is given. */
+    public StreamingCalls(int limit, String busy) {
+        this.streams = new Semaphore(limit);
+        this.busy = busy;
+    }
+
+    /** Sends the messages of one response. */
+    public interface Work {
+        void run() throws StatusException, InterruptedException;
+    }
+
+    /** Runs the work on its own thread, because gRPC reports readiness and cancellation only after the method returns. */
+    public void start(Outbox<?> client, Work work) {
+        if (!streams.tryAcquire()) {
+            client.fail(Status.RESOURCE_EXHAUSTED
+                    .withDescription(busy + "; try again later")
+                    .asException());
+            return;
+        }
+        // The fork keeps the caller but not the call's cancellation, after which the work still cleans up.
+        Thread.ofVirtual().name("streaming-call").start(Context.current().fork().wrap(() -> {
+            try {
+                Bug.in(() -> run(client, work)).ifPresent(bug -> client.fail(Replies.internal(bug)));
+            } finally {
+                streams.release();
+            }
+        }));
+    }
+
+    private static void run(Outbox<?> client, Work work) {
+        try {
+            work.run();
+            client.complete();
+        } catch (StatusException failure) {
+            client.fail(failure);
+        } catch (InterruptedException _) {
+            client.fail(Status.UNAVAILABLE
+                    .withDescription("the manager is stopping")
+                    .asException());
+        }
+    }
+}
