@@ -3,9 +3,7 @@ package io.stackctl.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.fixtures.Await;
-import io.stackctl.fixtures.Commands;
 import io.stackctl.fixtures.lab.PackageLayer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("cluster")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ClusterVolumeTest {
-    private static final String IMAGE = "test/postgres-restic:1";
+    private static final String IMAGE = "test/postgres:1";
 
     /** What the official image's entry point does. */
     private static final String SERVER = """
@@ -57,10 +55,7 @@ class ClusterVolumeTest {
                 cp -aL --parents /usr/lib/postgresql/*/bin /usr/lib/postgresql/*/lib/*.so /usr/share/postgresql /image
                 ln -s /usr/lib/postgresql/* /image/postgres
                 """,
-                List.of(
-                        "/usr/lib/postgresql/*/bin/postgres",
-                        "/usr/lib/postgresql/*/bin/psql",
-                        Commands.path("restic", "restic")));
+                List.of("/usr/lib/postgresql/*/bin/postgres", "/usr/lib/postgresql/*/bin/psql"));
     }
 
     @AfterEach
@@ -176,44 +171,5 @@ class ClusterVolumeTest {
 
     private String sql(String service, String statement) {
         return manager.good("exec", service, "psql", "-Atc", statement).strip();
-    }
-
-    /** Follows docs/backups.md, with local images and a local repository. */
-    @Test
-    void theResticSampleBacksUpAndRestores(@TempDir Path directory) throws Exception {
-        var repository = Files.createDirectory(directory.resolve("repository"));
-        var shell =
-                "export RESTIC_REPOSITORY='%s' RESTIC_PASSWORD=secret RESTIC_CACHE_DIR='%s/cache' STACKCTL_HOST='unix://%s' PATH='%s':$PATH; "
-                        .formatted(repository, directory, manager.socket(), Member.STACKCTL.resolveSibling("."));
-        Commands.require(List.of("bash", "-ec", shell + "restic init"));
-        manager.runWith("unused", "secret", "create", "db_password", "-");
-        manager.runWith("/repository", "secret", "create", "restic_repository", "-");
-        manager.runWith("secret", "secret", "create", "restic_password", "-");
-        var local = manager.write(
-                "local.yml", "services:\n  db:\n" + SERVER + """
-                    environment: {%2$s}
-                    healthcheck: {interval: 1s}
-                    deploy: {update_config: {monitor: 1s}}
-                  web: {image: "%1$s", init: true, command: [sleep, "100000"], deploy: {update_config: {monitor: 1s}}}
-                  dump: {image: "%1$s", environment: {%2$s}}
-                  backup: {image: "%1$s", volumes: ["%3$s:/repository"]}
-                """.formatted(IMAGE, ENVIRONMENT, repository));
-        manager.good("deploy", "-c", "../samples/restic/docker-compose.yml", "-c", local.toString(), "shop");
-        var upload = "/usr/share/nginx/html/uploads/a/photo";
-        manager.good("exec", "shop_web", "sh", "-c", "mkdir $(dirname $0); echo pixels > $0; chown 33:33 $0", upload);
-        sql("shop_db", "create table item (id int); insert into item values (42)");
-
-        manager.good("run", "shop_dump");
-        manager.good("run", "shop_backup");
-        manager.good("exec", "shop_web", "rm", upload);
-        sql("shop_db", "delete from item");
-
-        Commands.require(List.of("bash", "-eo", "pipefail", "-c", shell + """
-                restic dump --tag uploads latest / | stackctl volume import --replace shop_uploads
-                restic dump --tag db latest /db.dump | stackctl exec -i shop_db pg_restore -U postgres -d postgres --clean --if-exists
-                """));
-        assertThat(manager.good("exec", "shop_web", "sh", "-c", "cat $0; stat -c %u $0", upload))
-                .isEqualTo("pixels\n33\n");
-        assertThat(sql("shop_db", "select id from item")).isEqualTo("42");
     }
 }

@@ -131,6 +131,18 @@ public final class Member {
         awaitDaemon();
     }
 
+    /** Comes back as a new server with the same name: without cluster data, volumes and uploaded images. */
+    void replace() {
+        comeBackWithoutData();
+        SoakImages.prune(this);
+        prune();
+        var engine = host.engine().client();
+        engine.listVolumesCmd()
+                .exec()
+                .getVolumes()
+                .forEach(volume -> engine.removeVolumeCmd(volume.getName()).exec());
+    }
+
     /** Removes the containers and networks orphaned by the node's data loss. */
     void prune() {
         host.engine().client().pruneCmd(PruneType.CONTAINERS).exec();

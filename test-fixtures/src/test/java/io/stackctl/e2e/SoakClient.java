@@ -115,6 +115,11 @@ final class SoakClient implements AutoCloseable {
         }
     }
 
+    /** The number of the last write that has begun. */
+    int lastRecord() {
+        return records.get();
+    }
+
     void verifyDatabase(int port) {
         verify(
                 SoakStack.DATABASE_VOLUME,

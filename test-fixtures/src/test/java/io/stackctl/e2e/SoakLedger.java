@@ -32,10 +32,16 @@ final class SoakLedger {
     }
 
     /** Notes that the operator replaced the volume's data, which must remove the records that the snapshot lacks. */
-    synchronized void replace(String volume, Map<String, BitSet> snapshot) {
+    void replace(String volume, Map<String, BitSet> snapshot) {
+        replace(volume, snapshot, 0);
+    }
+
+    /** The records up to {@code lastPossible} may have been written while the snapshot was taken. */
+    synchronized void replace(String volume, Map<String, BitSet> snapshot, int lastPossible) {
         for (var store : stores(volume)) {
             var later = acknowledged(store);
             later.andNot(snapshot.getOrDefault(store.substring(volume.length()), new BitSet()));
+            later.clear(0, lastPossible + 1);
             discarded.put(store, later);
             acknowledged.remove(store);
         }

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -50,6 +51,13 @@ final class SoakOperator {
         project = new SoakProject(directory.resolve("project"), stack.image.reference());
         deploy();
         deployProject();
+        cluster.run(
+                "backup",
+                "repository",
+                "add",
+                "--passphrase-file=" + cluster.manager().write("passphrase", "correct horse battery staple"),
+                "nas",
+                directory.resolve("repository").toString());
         client.startDatabaseWriters(SoakStack.DATABASE_PORTS);
         client.startFileWriters(SoakStack.FILES_PORTS);
         client.startFileWriters(List.of(SoakProject.PORT));
@@ -68,6 +76,7 @@ final class SoakOperator {
                 new Step("drain", 2, this::drain),
                 new Step("move", 1, this::move),
                 new Step("import", 4, this::exportAndImport),
+                new Step("restore", 2, this::backUpAndRestore),
                 new Step("image", 2, _ -> updateImage()),
                 new Step("rollback", 3, _ -> rollBackToPrunedImage()),
                 new Step("demote", 2, this::demoteAndPromote),
@@ -239,6 +248,38 @@ final class SoakOperator {
             cluster.run("volume", "import", "--replace", qualified(volume), archive.toString());
             ledger.replace(volume, snapshot);
         });
+    }
+
+    /** The backup is taken under load. It must have every record from before it began, and none from after it ended. */
+    private void backUpAndRestore(Random random) {
+        var volume = anyVolume(random);
+        var volumes = volume.equals(SoakStack.DATABASE_VOLUME) ? Set.of(volume) : stack.volumes();
+        var before = new HashMap<String, Map<String, BitSet>>();
+        volumes.forEach(name -> before.put(name, ledger.snapshot(name)));
+        var id = cluster.run("backup", "now", qualified(volume)).out().strip();
+        int lastPossible = client.lastRecord();
+        verify();
+        var node = anyMember(random).name();
+        client.paused(() -> {
+            // A volume that the service mounted earlier is not in the backup, and would keep its files from changing
+            // the node.
+            cluster.run(
+                    "backup",
+                    "restore",
+                    "--id",
+                    id,
+                    "--node",
+                    volume.equals(SoakStack.DATABASE_VOLUME)
+                            ? node
+                            : cluster.location(qualified(volume)).orElseThrow(),
+                    qualified(volume));
+            before.forEach((name, records) -> ledger.replace(name, records, lastPossible));
+        });
+        cluster.copies().stream()
+                .map(SoakCluster.Copy::volume)
+                .filter(name -> name.contains(".replaced-"))
+                .distinct()
+                .forEach(name -> cluster.run("volume", "rm", "--all", "--yes", name));
     }
 
     private void updateImage() {
