@@ -1,12 +1,13 @@
 package io.stackctl.cli.commands.doctor;
 
 import io.stackctl.cli.client.state.BackupOverview;
+import io.stackctl.cli.client.state.NodeHosts;
 import io.stackctl.cluster.BackupStatus;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Finds backups that failed or are overdue, and restores that make no progress. */
+/** Finds backups that failed or are overdue, restores that make no progress, and nodes without a suitable restic. */
 final class BackupChecks {
     private BackupChecks() {}
 
@@ -26,6 +27,27 @@ final class BackupChecks {
                         (restore.noBackup() ? "" : "correct the cause, and the restore continues; ")
                                 + "to do without the data, run stackctl backup restore --cancel " + restore.volume())));
         return found;
+    }
+
+    /** Any node may come to hold a volume, so each needs restic. */
+    static List<Finding> ofRestic(List<NodeHosts.Host> hosts) {
+        var found = new ArrayList<Finding>();
+        for (var host : hosts) {
+            var version = host.resticVersion().orElse("");
+            if (host.resticVersion().isEmpty()) {
+                found.add(Finding.warn(
+                        "restic", host.name() + " did not report its restic version", "upgrade its daemon"));
+            } else if (version.isEmpty() || version.matches("0\\.([0-9]|1[0-3])\\b.*")) {
+                found.add(Finding.fail(
+                        "restic",
+                        host.name() + (version.isEmpty() ? " has no restic" : " has restic " + version)
+                                + ", so it cannot back up or restore",
+                        "install restic 0.14 or later on that node"));
+            }
+        }
+        return found.isEmpty() && !hosts.isEmpty()
+                ? List.of(Finding.ok("restic", "0.14 or later on every node that responded"))
+                : found;
     }
 
     private static String remedy(BackupStatus status) {

@@ -183,7 +183,10 @@ public final class DoctorCommand implements Callable<Integer> {
             var backups = client.backups().describeIfSupported();
             found.addAll(BackupChecks.of(backups, context.clock().instant()));
             if (admin) {
-                found.addAll(adminOnly(HostChecks.CHECK, () -> hosts(client, nodes, networks)));
+                found.addAll(adminOnly(
+                        HostChecks.CHECK,
+                        () -> hosts(
+                                client, nodes, networks, !backups.repositories().isEmpty())));
             }
             found.addAll(AddressChecks.of(networks));
             status.swarm()
@@ -276,12 +279,16 @@ public final class DoctorCommand implements Callable<Integer> {
         }
     }
 
-    private static List<Finding> hosts(ClusterClient client, Responses.Nodes nodes, List<NetworkState> networks)
+    private static List<Finding> hosts(
+            ClusterClient client, Responses.Nodes nodes, List<NetworkState> networks, boolean needsRestic)
             throws ClusterException, InterruptedException {
         try {
             var probed = client.swarm().probeHosts();
             var found =
                     new ArrayList<>(HostChecks.of(probed.hosts(), nodes.nodes().size()));
+            if (needsRestic) {
+                found.addAll(BackupChecks.ofRestic(probed.hosts()));
+            }
             probed.dataPathRange().ifPresent(range -> found.add(OverlapChecks.ofRange(range, nodes.nodes(), networks)));
             return found;
         } catch (ClusterException failure) {

@@ -1,0 +1,58 @@
+package io.stackctl.cli.commands.doctor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.cli.client.state.BackupOverview;
+import io.stackctl.cli.client.state.NodeHosts;
+import io.stackctl.cluster.BackupStatus;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class BackupChecksTest {
+    @ParameterizedTest
+    @CsvSource({"0.14.0, OK", "0.18.1, OK", "1.0.0, OK", "0.13.1, FAIL", "0.9.6, FAIL", "'', FAIL", "unreported, WARN"})
+    void eachNodeNeedsARecentRestic(String version, Finding.Level level) {
+        var host = new NodeHosts.Host(
+                "m1",
+                List.of(),
+                List.of(),
+                "",
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of(version).filter(text -> !text.equals("unreported")));
+
+        assertThat(BackupChecks.ofRestic(List.of(host))).map(Finding::level).containsExactly(level);
+    }
+
+    @Test
+    void onlyOverdueBackupsAndStalledRestoresAreProblems() {
+        var status = new BackupStatus(
+                "far",
+                BackupStatus.Subject.of(BackupStatus.Kind.CLUSTER),
+                "",
+                "@daily",
+                Optional.of(Instant.EPOCH),
+                Optional.empty(),
+                Optional.empty());
+        var backups = new BackupOverview(
+                List.of(),
+                List.of(status),
+                List.of(
+                        new BackupOverview.Restore("a", "m1", "", false),
+                        new BackupOverview.Restore("b", "m1", "disk full", false)));
+
+        assertThat(BackupChecks.of(backups, Instant.EPOCH))
+                .map(Finding::text)
+                .containsExactly("the restore of volume b from node m1 is waiting: disk full");
+        assertThat(BackupChecks.of(backups, Instant.EPOCH.plus(Duration.ofHours(2)))
+                        .getFirst()
+                        .text())
+                .contains("overdue");
+        assertThat(BackupChecks.of(BackupOverview.NONE, Instant.EPOCH)).isEmpty();
+    }
+}
