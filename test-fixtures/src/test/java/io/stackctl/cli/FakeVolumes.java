@@ -1,5 +1,6 @@
 package io.stackctl.cli;
 
+import io.stackctl.compose.model.Volume;
 import io.stackctl.node.docker.EngineVolumes;
 import java.nio.file.Path;
 import java.util.List;
@@ -48,5 +49,10 @@ public final class FakeVolumes implements EngineVolumes {
     @Override
     public void remove(String name) {
         byName.remove(name);
+    }
+
+    @Override
+    public String directory() {
+        return "";
     }
 }

@@ -118,7 +118,7 @@ public final class Agent implements AutoCloseable {
         this.clients = new ClientRequests(
                 new TaskLogs(settings.owner().node(), link, worker, runtime),
                 new TaskCommands(link, worker, runtime, worker.processes()),
-                new VolumeCommands(link, runtime, worker.volumes()));
+                new VolumeCommands(link, runtime, worker.volumes(), worker.processes()));
         this.prober = new ConnectivityProber(settings.owner().node(), ProbeLimits.PORT, plane::respondsEncrypted);
         this.host = new HostProber(plane::holder, plane::firewallFaults);
         this.images = link.channel()
@@ -168,6 +168,7 @@ public final class Agent implements AutoCloseable {
         images.ifPresent(LoadedImages::start);
         cleanup.ifPresent(ImageCleanup::start);
         conditions.start();
+        clients.volumes().cleanUp();
         descriptions.start();
         sessions.start();
     }

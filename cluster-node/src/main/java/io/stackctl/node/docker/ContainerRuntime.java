@@ -133,6 +133,16 @@ public interface ContainerRuntime extends AutoCloseable {
         throw new RuntimeFailure(RuntimeFailure.Kind.REFUSED, "this engine cannot disconnect containers");
     }
 
+    /** Pauses containers until the result is closed. They also resume if the daemon dies, or hangs for longer than the limit. */
+    default Pause pause(List<String> containers, Duration limit) throws RuntimeFailure {
+        throw new RuntimeFailure(RuntimeFailure.Kind.REFUSED, "this engine cannot pause containers");
+    }
+
+    /** Whether the container with this ID belongs to an open {@link Pause}. */
+    default boolean holdsPaused(String container) {
+        return false;
+    }
+
     /** Resumes a paused container. */
     void unpause(String container) throws RuntimeFailure;
 
@@ -169,6 +179,12 @@ public interface ContainerRuntime extends AutoCloseable {
 
     @Override
     void close();
+
+    /** Paused containers. Closing it again has no effect. */
+    interface Pause extends AutoCloseable {
+        @Override
+        void close();
+    }
 
     /** A created container. {@code warnings} describes settings that the engine could not apply. */
     record Created(String container, List<String> warnings) {

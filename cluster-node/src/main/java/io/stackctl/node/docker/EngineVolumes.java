@@ -38,6 +38,9 @@ public interface EngineVolumes {
 
     List<User> users(String name) throws RuntimeFailure;
 
+    /** The directory on the engine's host that contains the local volumes. */
+    String directory() throws RuntimeFailure;
+
     /** Deletes the volume, and the containers of ended tasks, for which the engine would keep it. */
     void remove(String name) throws RuntimeFailure;
 }

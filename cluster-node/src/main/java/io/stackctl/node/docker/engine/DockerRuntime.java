@@ -57,6 +57,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -78,6 +80,7 @@ public final class DockerRuntime implements ContainerRuntime {
 
     private final SharedVolumes sharedVolumes;
     private final Owner owner;
+    private final Set<String> paused = ConcurrentHashMap.newKeySet();
     private final LogRotation rotation = new LogRotation(Path.of("/proc"));
     private final EngineNetworks networks;
     private final LegacyMacInterfaces interfaces;
@@ -324,6 +327,16 @@ public final class DockerRuntime implements ContainerRuntime {
         var body = ContainerRequest.object().put("Container", container).put("Force", true);
         http.call(
                 EngineCall.post("networks", network, "disconnect").sending(body).within(EngineLimits.KILL));
+    }
+
+    @Override
+    public Pause pause(List<String> containers, Duration limit) throws RuntimeFailure {
+        return GuardedPause.begin(forStops, paused, containers, limit);
+    }
+
+    @Override
+    public boolean holdsPaused(String container) {
+        return paused.contains(container);
     }
 
     @Override

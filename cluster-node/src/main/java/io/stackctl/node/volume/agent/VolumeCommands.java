@@ -2,6 +2,8 @@ package io.stackctl.node.volume.agent;
 
 import io.stackctl.node.agent.link.ManagerLink;
 import io.stackctl.node.agent.link.ManagerLink.LinkBroken;
+import io.stackctl.node.agent.process.Processes;
+import io.stackctl.node.backup.agent.BackupCommands;
 import io.stackctl.node.docker.ContainerRuntime;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.limits.AgentLimits;
@@ -29,11 +31,13 @@ public final class VolumeCommands {
     private final ManagerLink link;
     private final ContainerRuntime runtime;
     private final UsedVolumes used;
+    private final BackupCommands backups;
     private volatile DirectTransfers direct = DirectTransfers.none();
     private final Map<String, Thread> running = new ConcurrentHashMap<>();
     private final Set<String> writing = new HashSet<>();
 
-    public VolumeCommands(ManagerLink link, ContainerRuntime runtime, UsedVolumes used) {
+    public VolumeCommands(ManagerLink link, ContainerRuntime runtime, UsedVolumes used, Processes processes) {
+        this.backups = new BackupCommands(runtime, used, processes);
         this.link = link;
         this.runtime = runtime;
         this.used = used;
@@ -49,6 +53,11 @@ public final class VolumeCommands {
                 Thread.ofPlatform().daemon().name("volume-" + request.getId()).unstarted(() -> run(request));
         running.put(request.getId(), thread);
         thread.start();
+    }
+
+    /** Starts to delete the temporary data of a daemon that was killed. */
+    public void cleanUp() {
+        Thread.ofVirtual().name("backup-cleanup").start(backups::cleanUp);
     }
 
     public void cancelAll() {
@@ -94,8 +103,11 @@ public final class VolumeCommands {
                 case WRITE -> exclusively(command.getWrite().getName(), () -> access.write(command.getWrite()));
                 case REMOVE -> exclusively(command.getRemove(), () -> access.remove(command.getRemove()));
                 case ACCEPT -> exclusively(command.getAccept(), () -> used.accept(command.getAccept()));
-                case BACKUP, DUMP, RESTORE, KIND_NOT_SET ->
-                    throw new IOException("the daemon is too old for this operation; upgrade it");
+                case BACKUP -> backups.backup(command.getBackup(), stream);
+                case DUMP -> backups.dump(command.getDump(), stream);
+                case RESTORE ->
+                    exclusively(command.getRestore().getName(), () -> backups.restore(command.getRestore(), stream));
+                case KIND_NOT_SET -> throw new IOException("the daemon is too old for this operation; upgrade it");
             }
             return ExecOutput.newBuilder().setExitCode(0).build();
         } catch (RuntimeFailure | IOException failure) {

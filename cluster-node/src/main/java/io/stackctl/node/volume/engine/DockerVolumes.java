@@ -98,6 +98,11 @@ public final class DockerVolumes implements EngineVolumes {
         var _ = http.find(EngineCall.delete("volumes", name).within(REMOVAL));
     }
 
+    @Override
+    public String directory() throws RuntimeFailure {
+        return http.info().path("DockerRootDir").asString("") + "/volumes";
+    }
+
     private void removeContainer(String id) throws RuntimeFailure {
         try {
             var _ = http.find(EngineCall.delete("containers", id).with("v", true));

@@ -12,14 +12,14 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** The file system operations that Java's API lacks. */
-final class FileSystemCalls {
+public final class FileSystemCalls {
     private static final int AT_FDCWD = -100;
     private static final int RENAME_EXCHANGE = 2;
 
     private FileSystemCalls() {}
 
     /** One syncfs is much faster than an fsync for each file. */
-    static void syncFileSystem(Path path) throws IOException {
+    public static void syncFileSystem(Path path) throws IOException {
         try (var sync = Program.start(List.of("sync", "--file-system", "--", path.toString()))) {
             var result = sync.join();
             if (result.code() != 0) {
@@ -28,9 +28,18 @@ final class FileSystemCalls {
         }
     }
 
+    public static void delete(Path directory) throws IOException {
+        try (var rm = Program.start(List.of("rm", "-rf", "--one-file-system", "--", directory.toString()))) {
+            var result = rm.join();
+            if (result.code() != 0) {
+                throw new IOException("cannot delete " + directory + ": " + result.summary());
+            }
+        }
+    }
+
     /** Swaps two directories atomically. */
     @SuppressWarnings("restricted") // The daemon is started with native access.
-    static void exchange(Path one, Path other) throws IOException {
+    public static void exchange(Path one, Path other) throws IOException {
         var linker = Linker.nativeLinker();
         var rename = linker.downcallHandle(
                 linker.defaultLookup().find("renameat2").orElseThrow(() -> cannotExchange("no renameat2")),

@@ -30,7 +30,7 @@ public final class StagedCopy implements AutoCloseable {
         this.staging = volume.path().resolveSibling("stackctl-staging");
         this.data = staging.resolve("data");
         // A daemon that was killed leaves its staging directory behind.
-        delete(staging);
+        FileSystemCalls.delete(staging);
         Files.createDirectory(
                 staging, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         Files.createDirectory(data);
@@ -87,18 +87,9 @@ public final class StagedCopy implements AutoCloseable {
     public void close() {
         tar.close();
         try {
-            delete(staging);
+            FileSystemCalls.delete(staging);
         } catch (IOException failure) {
             LOG.warn("{}", failure.getMessage());
-        }
-    }
-
-    private static void delete(Path directory) throws IOException {
-        try (var rm = Program.start(List.of("rm", "-rf", "--one-file-system", "--", directory.toString()))) {
-            var result = rm.join();
-            if (result.code() != 0) {
-                throw new IOException("cannot delete " + directory + ": " + result.summary());
-            }
         }
     }
 }

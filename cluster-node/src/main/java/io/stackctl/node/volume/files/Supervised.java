@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.Semaphore;
 
 /** Runs blocking work on a platform thread, while the caller checks whether it may continue. */
 public final class Supervised {
@@ -51,6 +52,21 @@ public final class Supervised {
                 join(thread);
             }
         }
+    }
+
+    /** Lets the work finish even if the caller is interrupted. */
+    public static <T> T uninterrupted(Work<T> work) throws IOException, InterruptedException {
+        var ended = new Semaphore(0);
+        return call(
+                () -> {
+                    try {
+                        return work.run();
+                    } finally {
+                        ended.release();
+                    }
+                },
+                () -> {},
+                ended::acquireUninterruptibly);
     }
 
     /** A check that fails once the time has passed. */

@@ -25,6 +25,7 @@ public final class TreeDigest extends SimpleFileVisitor<Path> {
     private final int prefix;
     private long entries;
     private long sum;
+    private long bytes;
 
     private TreeDigest(Path root) {
         this.prefix = name(root).length();
@@ -36,11 +37,26 @@ public final class TreeDigest extends SimpleFileVisitor<Path> {
     }
 
     public static String of(Path directory) throws IOException {
+        var digest = read(directory);
+        return digest.entries + " entries, digest " + digest.value();
+    }
+
+    /** Backups store it, so its calculation must not change. */
+    public String value() {
+        return Long.toHexString(sum);
+    }
+
+    /** The total length of the files. */
+    public long bytes() {
+        return bytes;
+    }
+
+    public static TreeDigest read(Path directory) throws IOException {
         // The directory itself may be a symbolic link.
         var root = directory.resolve(".");
         var digest = new TreeDigest(root);
         Files.walkFileTree(root, digest);
-        return digest.entries + " entries, digest " + Long.toHexString(digest.sum);
+        return digest;
     }
 
     /** A URI keeps the bytes of a name that is not valid in the locale's encoding. */
@@ -68,6 +84,7 @@ public final class TreeDigest extends SimpleFileVisitor<Path> {
             sum += ByteBuffer.wrap(hash.digest(entry.getBytes(StandardCharsets.UTF_8)))
                     .getLong();
             entries++;
+            bytes += basic.isRegularFile() ? basic.size() : 0;
         }
         return FileVisitResult.CONTINUE;
     }

@@ -22,15 +22,20 @@ public record VolumeDirectory(Path path) {
                     + (volume.local() ? "a device option" : "driver " + volume.driver())
                     + "); copy its data with the tools of that storage");
         }
-        if (volume.mountpoint().startsWith("/")) {
+        return new VolumeDirectory(reach(volume.mountpoint()));
+    }
+
+    /** Finds a directory of the engine's host. */
+    public static Path reach(String directory) throws IOException {
+        if (directory.startsWith("/")) {
             for (var root : List.of("", HOST_ROOT)) {
-                var path = Path.of(root + volume.mountpoint());
+                var path = Path.of(root + directory);
                 if (Files.isDirectory(path)) {
-                    return new VolumeDirectory(path);
+                    return path;
                 }
             }
         }
-        throw new IOException("the daemon cannot access " + volume.mountpoint()
+        throw new IOException("the daemon cannot access " + directory
                 + "; run it as root on the engine's host, or in a container with --privileged --pid host");
     }
 

@@ -1,0 +1,134 @@
+package io.stackctl.node.backup.agent;
+
+import io.stackctl.backup.BackupSnapshot;
+import io.stackctl.node.agent.link.ManagerLink.CommandStream;
+import io.stackctl.node.agent.link.ManagerLink.LinkBroken;
+import io.stackctl.node.agent.process.Processes;
+import io.stackctl.node.docker.ContainerRuntime;
+import io.stackctl.node.docker.EngineVolumes;
+import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.node.volume.files.Supervised;
+import io.stackctl.node.volume.files.UsedVolumes;
+import io.stackctl.wire.proto.BackupResult;
+import io.stackctl.wire.proto.DumpBackup;
+import io.stackctl.wire.proto.ExecInput;
+import io.stackctl.wire.proto.ExecOutput;
+import io.stackctl.wire.proto.VolumeBackup;
+import io.stackctl.wire.proto.VolumeRestore;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs a manager's backup commands for as long as their streams are open. */
+public final class BackupCommands {
+    private static final Logger LOG = LoggerFactory.getLogger(BackupCommands.class);
+
+    private final ContainerRuntime runtime;
+    private final UsedVolumes used;
+    private final Processes processes;
+    private final Lock pausing = new ReentrantLock(true);
+
+    public BackupCommands(ContainerRuntime runtime, UsedVolumes used, Processes processes) {
+        this.runtime = runtime;
+        this.used = used;
+        this.processes = processes;
+    }
+
+    /** Deletes the temporary data of a daemon that was killed. If that fails, the next command does it. */
+    public void cleanUp() {
+        try {
+            Scratch.deleteLeftovers(engine());
+        } catch (IOException | RuntimeFailure failure) {
+            LOG.debug("cannot look for temporary backup data: {}", failure.getMessage());
+        }
+    }
+
+    public void backup(VolumeBackup command, CommandStream stream) throws IOException, InterruptedException {
+        report(stream, new FileBackup(runtime, engine(), used, pausing, command)::run);
+    }
+
+    public void dump(DumpBackup command, CommandStream stream) throws IOException, InterruptedException {
+        report(stream, new Dump(runtime, engine(), processes, pausing, command)::run);
+    }
+
+    public void restore(VolumeRestore command, CommandStream stream)
+            throws IOException, RuntimeFailure, InterruptedException {
+        try (var scratch = Scratch.create(engine())) {
+            var restore = new StagedRestore(engine(), used, scratch, command);
+            var staged =
+                    BackupResult.newBuilder().setSnapshot(command.getSnapshot()).build();
+            report(stream, () -> {
+                restore.stage();
+                return staged;
+            });
+            report(stream, () -> {
+                var unconfirmed = "the manager did not confirm the restore";
+                if (!Supervised.call(
+                        () -> confirmed(stream), Supervised.deadline(BackupLimits.ACTIVATION, unconfirmed))) {
+                    throw new IOException(unconfirmed);
+                }
+                // An interrupt could leave a new volume without its data.
+                return staged.toBuilder()
+                        .setKept(Supervised.uninterrupted(restore::activate).orElse(""))
+                        .build();
+            });
+        }
+    }
+
+    private static boolean confirmed(CommandStream stream) throws InterruptedException {
+        try {
+            return stream.receive().filter(ExecInput::getActivate).isPresent();
+        } catch (LinkBroken _) {
+            return false;
+        }
+    }
+
+    /** Sends heartbeats, and then the work's result. A heartbeat that cannot be sent ends the work. */
+    private static void report(CommandStream stream, Supervised.Work<BackupResult> work)
+            throws IOException, InterruptedException {
+        var sentAt = new AtomicLong(System.nanoTime());
+        var result = Supervised.call(work, () -> {
+            if (System.nanoTime() - sentAt.get() > BackupLimits.HEARTBEAT.toNanos()) {
+                send(stream, ExecOutput.newBuilder().setCopied(0));
+                sentAt.set(System.nanoTime());
+            }
+        });
+        send(stream, ExecOutput.newBuilder().setBackup(result));
+    }
+
+    private static void send(CommandStream stream, ExecOutput.Builder output) throws IOException, InterruptedException {
+        try {
+            if (!stream.send(output.build())) {
+                throw new IOException("the manager closed the stream");
+            }
+        } catch (LinkBroken broken) {
+            throw new IOException(broken.getMessage(), broken);
+        }
+    }
+
+    private EngineVolumes engine() throws IOException {
+        return runtime.volumes().orElseThrow(() -> new IOException("the node's runtime has no volumes"));
+    }
+
+    static String fileName(String name) throws IOException {
+        if (!name.matches("[a-zA-Z0-9][\\w.-]{0,254}")) {
+            throw new IOException("invalid name of a volume or dump: " + name);
+        }
+        return name;
+    }
+
+    static List<String> tags(List<String> others, Instant time, long size) {
+        return Stream.concat(
+                        others.stream(),
+                        Stream.of(
+                                BackupSnapshot.tag(BackupSnapshot.TIME, time),
+                                BackupSnapshot.tag(BackupSnapshot.SIZE, size)))
+                .toList();
+    }
+}

@@ -1,0 +1,142 @@
+package io.stackctl.node.backup.agent;
+
+import io.stackctl.node.docker.ContainerRuntime;
+import io.stackctl.node.docker.ContainerState;
+import io.stackctl.node.docker.EngineVolumes;
+import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.node.volume.files.Supervised;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+
+/**
+ * Brings the mirrors of several volumes to one instant, by pausing the containers that write to them.
+ *
+ * @param pausing held during a pause, because two backups may involve the same container
+ */
+record ConsistentCopy(
+        ContainerRuntime runtime, EngineVolumes engine, Lock pausing, Map<String, Mirror> mirrors, Duration maxPause) {
+    /** File times lag behind the clock by up to one tick of the kernel. */
+    private static final Duration TICK = Duration.ofMillis(15);
+
+    record Taken(Instant time, Duration pause) {}
+
+    Taken take() throws IOException, RuntimeFailure, InterruptedException {
+        long began = System.nanoTime();
+        approach();
+        if (since(began).compareTo(BackupLimits.SHORT_PASS) > 0) {
+            approach();
+        }
+        for (int attempt = 1; ; attempt++) {
+            pausing.lockInterruptibly();
+            try {
+                var taken = attempt();
+                if (taken.isPresent()) {
+                    return taken.get();
+                }
+            } catch (RuntimeFailure failure) {
+                // The engine refuses to pause a container that has just exited or is restarting.
+                if (failure.unreachable()) {
+                    throw failure;
+                }
+                if (attempt == BackupLimits.PAUSE_ATTEMPTS) {
+                    throw new CopyFailure("cannot pause the containers: " + failure.text());
+                }
+            } finally {
+                pausing.unlock();
+            }
+            if (attempt == BackupLimits.PAUSE_ATTEMPTS) {
+                throw new CopyFailure(
+                        "the files kept changing while their containers were paused; stop the host process or the restarting container that writes to them");
+            }
+            approach();
+        }
+    }
+
+    private void approach() throws IOException, InterruptedException {
+        for (var mirror : mirrors.values()) {
+            mirror.approach();
+        }
+    }
+
+    private Optional<Taken> attempt() throws IOException, RuntimeFailure, InterruptedException {
+        var writers = activeWriters();
+        if (writers.isEmpty()) {
+            return complete(writers).map(time -> new Taken(time, Duration.ZERO));
+        }
+        long began = System.nanoTime();
+        Optional<Instant> instant;
+        try (var pause = runtime.pause(writers, maxPause)) {
+            instant = Supervised.call(
+                    () -> complete(writers),
+                    () -> {
+                        if (since(began).compareTo(maxPause) > 0) {
+                            throw new CopyFailure("the changed files could not be copied within the pause limit of "
+                                    + maxPause.toMillis() + " ms; raise the limit in x-backup, or back up a dump");
+                        }
+                    },
+                    pause::close);
+        }
+        return instant.map(time -> new Taken(time, since(began)));
+    }
+
+    /** Returns the instant that the mirrors show; empty if a container started or resumed, or something else wrote. */
+    private Optional<Instant> complete(List<String> paused) throws IOException, RuntimeFailure, InterruptedException {
+        var instant = Instant.now();
+        TimeUnit.NANOSECONDS.sleep(TICK.toNanos());
+        try {
+            for (var mirror : mirrors.values()) {
+                mirror.complete();
+            }
+        } catch (CopyFailure failure) {
+            if (!disturbed(instant, paused)) {
+                throw failure;
+            }
+            return Optional.empty();
+        }
+        return disturbed(instant, paused) ? Optional.empty() : Optional.of(instant);
+    }
+
+    private boolean disturbed(Instant instant, List<String> paused)
+            throws IOException, RuntimeFailure, InterruptedException {
+        for (var container : paused) {
+            // A stop resumes a container, which may then write through mmap and exit.
+            if (runtime.inspect(container).filter(ContainerState::paused).isEmpty()) {
+                return true;
+            }
+        }
+        for (var mirror : mirrors.values()) {
+            if (mirror.changedSince(instant)) {
+                return true;
+            }
+        }
+        return !activeWriters().isEmpty();
+    }
+
+    /** Omits paused containers, so that one that an operator has paused stays paused. */
+    private List<String> activeWriters() throws RuntimeFailure {
+        var writers = new TreeSet<String>();
+        for (var volume : mirrors.keySet()) {
+            for (var user : engine.users(volume)) {
+                if (user.writes()
+                        && !user.ended()
+                        && runtime.inspect(user.id())
+                                .filter(state -> state.pid() > 0 && !state.paused())
+                                .isPresent()) {
+                    writers.add(user.id());
+                }
+            }
+        }
+        return List.copyOf(writers);
+    }
+
+    private static Duration since(long nanos) {
+        return Duration.ofNanos(System.nanoTime() - nanos);
+    }
+}

@@ -1,0 +1,101 @@
+package io.stackctl.node.backup.agent;
+
+import io.stackctl.node.agent.process.Processes;
+import io.stackctl.node.backup.restic.Restic;
+import io.stackctl.node.docker.ContainerCommand;
+import io.stackctl.node.docker.ContainerRuntime;
+import io.stackctl.node.docker.EngineVolumes;
+import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.node.volume.files.Supervised;
+import io.stackctl.wire.proto.BackupResult;
+import io.stackctl.wire.proto.DumpBackup;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.locks.Lock;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Saves the output of a command. It goes to a file first, because restic would commit whatever a broken pipe had delivered. */
+record Dump(ContainerRuntime runtime, EngineVolumes engine, Processes processes, Lock pausing, DumpBackup command) {
+    private static final Logger LOG = LoggerFactory.getLogger(Dump.class);
+
+    BackupResult run() throws IOException, RuntimeFailure, InterruptedException {
+        var name = BackupCommands.fileName(command.getFile());
+        try (var scratch = Scratch.create(engine)) {
+            var file = Files.createFile(
+                    scratch.path().resolve(name),
+                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+            return scratch.whileSpaceLasts(() -> {
+                var time = Instant.now();
+                long size;
+                try (var exec = start()) {
+                    size = Supervised.call(
+                            () -> spool(exec, file),
+                            Supervised.deadline(
+                                    BackupLimits.COPY,
+                                    "the dump command did not finish in " + BackupLimits.COPY.toHours() + " hours"),
+                            () -> hangUp(exec));
+                }
+                var tags = BackupCommands.tags(command.getTagsList(), time, size);
+                return BackupResult.newBuilder()
+                        .setSnapshot(new Restic(command.getRepository()).backup(scratch.path(), List.of(name), tags))
+                        .build();
+            });
+        }
+    }
+
+    /** The engine starts no command in a container that another backup has paused. */
+    private ContainerCommand start() throws RuntimeFailure, InterruptedException {
+        pausing.lockInterruptibly();
+        try {
+            return runtime.uses(command.getContainerId())
+                    .exec(new ContainerCommand.Order(
+                            command.getCommandList(), List.of(), "", "", Optional.empty(), false, false));
+        } finally {
+            pausing.unlock();
+        }
+    }
+
+    private long spool(ContainerCommand exec, Path file) throws IOException, RuntimeFailure, InterruptedException {
+        var errors = new StringBuilder();
+        try (var out = Files.newOutputStream(file)) {
+            for (var output = exec.next(); output.isPresent(); output = exec.next()) {
+                var bytes = output.get().bytes().toArray();
+                if (output.get().stderr()) {
+                    errors.append(new String(bytes, StandardCharsets.UTF_8));
+                    errors.delete(0, Math.max(0, errors.length() - BackupLimits.STDERR_CHARACTERS));
+                } else {
+                    out.write(bytes);
+                }
+            }
+        } catch (IOException failure) {
+            hangUp(exec);
+            throw failure;
+        }
+        int code = exec.exitCode();
+        long size = Files.size(file);
+        if (code != 0 || size == 0) {
+            // Only the first line is stored and sent to webhooks. Stderr may contain secrets.
+            throw new IOException(("the dump command "
+                            + (code == 0 ? "wrote nothing to its standard output" : "exited with code " + code) + "\n"
+                            + errors)
+                    .strip());
+        }
+        return size;
+    }
+
+    private void hangUp(ContainerCommand exec) {
+        try {
+            exec.process().ifPresent(process -> processes.hangUp(process.container(), process.pid()));
+        } catch (RuntimeFailure failure) {
+            LOG.warn("cannot stop a dump command: {}", failure.text());
+        }
+        exec.close();
+    }
+}

@@ -1,0 +1,172 @@
+package io.stackctl.node.backup.agent;
+
+import io.stackctl.node.volume.files.FileSystemCalls;
+import io.stackctl.node.volume.files.Program;
+import io.stackctl.spec.backup.BackupPolicy;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+/*
+ * A pass deletes from the copy whatever may have changed since the previous pass began, and lets GNU cp add what is
+ * missing. Changes are found by ctime, which a program cannot set. A write through mmap updates it only if the page was
+ * clean, so a pass begins by syncing the file system. Where that is not known to work, the last pass copies everything.
+ */
+/** A local copy of a directory that is in use, which can be brought up to date quickly once its writers are paused. */
+final class Mirror {
+    /** The magic numbers of ext4, XFS and btrfs. */
+    private static final Set<String> TRACKING_MMAP = Set.of("ef53", "58465342", "9123683e");
+
+    /** Covers coarse timestamps, and a write that has set the ctime but not yet stored its data. */
+    private static final Duration MARGIN = Duration.ofSeconds(2);
+
+    private final Path source;
+    private final Path copy;
+    private final Duration margin;
+    private final boolean incremental;
+    private Instant began = Instant.now();
+    private long beganNanos = System.nanoTime();
+
+    Mirror(Path source, Path copy) throws IOException, InterruptedException {
+        this(source, copy, MARGIN);
+    }
+
+    Mirror(Path source, Path copy, Duration margin) throws IOException, InterruptedException {
+        // The directory itself may be a symbolic link.
+        this.source = source.resolve(".");
+        this.copy = Files.createDirectory(copy);
+        this.margin = margin;
+        try (var stat = Program.start(List.of("stat", "--file-system", "--format=%t", this.source.toString()))) {
+            this.incremental = TRACKING_MMAP.contains(stat.await().messages().strip());
+        }
+    }
+
+    /** Copies while the files change. That causes errors, and {@link #complete} reports those that persist. */
+    void approach() throws IOException, InterruptedException {
+        var now = Instant.now();
+        long nanos = System.nanoTime();
+        if (incremental) {
+            FileSystemCalls.syncFileSystem(source);
+        }
+        dropChanged();
+        began = now;
+        beganNanos = nanos;
+        if (incremental) {
+            var _ = addMissing();
+            // Deleting takes time, which is better spent before the pause.
+            dropChanged();
+        }
+    }
+
+    /** Makes the copy exact, provided that nothing writes meanwhile. */
+    void complete() throws IOException, InterruptedException {
+        dropChanged();
+        var result = addMissing();
+        if (result.code() != 0) {
+            throw new CopyFailure("cannot copy the volume: " + result.summary());
+        }
+    }
+
+    /** Whether anything was written after the instant. A ctime in the future stems from a clock that was set back. */
+    boolean changedSince(Instant instant) throws IOException, InterruptedException {
+        try (var find = Program.start(List.of(
+                "find",
+                source.toString(),
+                "-xdev",
+                "-newerct",
+                instant.toString(),
+                "!",
+                "-newerct",
+                Instant.now().plus(BackupPolicy.LONGEST_PAUSE).toString(),
+                "-print",
+                "-quit"))) {
+            var result = find.await();
+            return result.code() != 0 || !result.messages().isEmpty();
+        }
+    }
+
+    /** Without --remove-destination, cp would write through a link that a container has since replaced with a file. */
+    private Program.Result addMissing() throws IOException, InterruptedException {
+        try (var cp = Program.tied(
+                List.of(
+                        "cp",
+                        "--archive",
+                        "--update",
+                        "--remove-destination",
+                        "--reflink=auto",
+                        "--one-file-system",
+                        "--no-target-directory",
+                        source.toString(),
+                        copy.toString()),
+                Path.of("/"),
+                Map.of())) {
+            return cp.await();
+        }
+    }
+
+    private void dropChanged() throws IOException, InterruptedException {
+        // This is the earlier of the two if the clock was set back.
+        var byElapsedTime = Instant.now().minusNanos(System.nanoTime() - beganNanos);
+        var since = FileTime.from(Collections.min(List.of(began, byElapsedTime)).minus(margin));
+        boolean changed = changed(attributes(source), since);
+        dropChanged(
+                source,
+                copy,
+                since,
+                changed,
+                !incremental || (changed && changed(attributes(source.resolve("..")), since)));
+    }
+
+    /** Renaming a directory changes its ctime and its parent's, but not that of its files. So if both have changed, all its files are dropped. */
+    private static void dropChanged(Path original, Path directory, FileTime since, boolean parentChanged, boolean all)
+            throws IOException, InterruptedException {
+        try (var entries = Files.newDirectoryStream(directory)) {
+            for (var entry : entries) {
+                if (Thread.interrupted()) {
+                    throw new InterruptedException();
+                }
+                var live = original.resolve(entry.getFileName());
+                var now = all ? Map.<String, Object>of() : attributes(live);
+                var copied = Files.readAttributes(entry, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+                boolean changed = changed(now, since);
+                boolean drop;
+                if (copied.isDirectory()) {
+                    drop = !Objects.equals(now.get("isDirectory"), true) || (changed && parentChanged);
+                    dropChanged(live, entry, since, changed, drop);
+                } else {
+                    // A copy that failed halfway has another size or time.
+                    drop = changed
+                            || !Objects.equals(now.get("size"), copied.size())
+                            || !copied.lastModifiedTime().equals(now.get("lastModifiedTime"));
+                }
+                if (drop) {
+                    Files.delete(entry);
+                }
+            }
+        }
+    }
+
+    private static boolean changed(Map<String, Object> attributes, FileTime since) {
+        return !(attributes.get("ctime") instanceof FileTime time) || time.compareTo(since) >= 0;
+    }
+
+    /** Empty if the file is gone. */
+    private static Map<String, Object> attributes(Path file) {
+        try {
+            return Files.readAttributes(
+                    file, "unix:ctime,size,lastModifiedTime,isDirectory", LinkOption.NOFOLLOW_LINKS);
+        } catch (IOException _) {
+            return Map.of();
+        }
+    }
+}

@@ -1,0 +1,82 @@
+package io.stackctl.node.backup.agent;
+
+import io.stackctl.node.docker.EngineVolumes;
+import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.node.io.DiskUsage;
+import io.stackctl.node.volume.files.FileSystemCalls;
+import io.stackctl.node.volume.files.Program;
+import io.stackctl.node.volume.files.Supervised;
+import io.stackctl.node.volume.files.VolumeDirectory;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A private temporary directory beside the engine's volumes, where reflinks and renames work. It is not a volume, so no task or prune can reach it. */
+record Scratch(Path path) implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Scratch.class);
+    private static final String PREFIX = "stackctl-scratch-";
+    private static final Pattern NAME = Pattern.compile(PREFIX + "[0-9a-f-]{36}-[0-9]+");
+    private static final String OWN = PREFIX + UUID.randomUUID() + "-";
+
+    static Scratch create(EngineVolumes engine) throws IOException, RuntimeFailure {
+        deleteLeftovers(engine);
+        return new Scratch(Files.createTempDirectory(VolumeDirectory.reach(engine.directory()), OWN));
+    }
+
+    static void deleteLeftovers(EngineVolumes engine) throws IOException, RuntimeFailure {
+        try (var entries = Files.newDirectoryStream(VolumeDirectory.reach(engine.directory()), PREFIX + "*")) {
+            for (var entry : entries) {
+                var name = String.valueOf(entry.getFileName());
+                if (NAME.matcher(name).matches() && !name.startsWith(OWN)) {
+                    try (var _ = new Scratch(entry)) {
+                        // An engine that has restarted takes every directory here for a volume.
+                        engine.remove(name);
+                    } catch (RuntimeFailure failure) {
+                        LOG.warn("cannot remove volume {}: {}", name, failure.text());
+                    }
+                }
+            }
+        }
+    }
+
+    /** Leaves the live data half of the space and inodes below which a disk counts as low. */
+    void requireSpace(long bytes) throws IOException {
+        var disk = DiskUsage.of(path);
+        if (new DiskUsage(disk.bytes(), 2 * Math.max(0, disk.freeBytes() - bytes), disk.inodes(), 2 * disk.freeInodes())
+                .low()) {
+            throw new CopyFailure("not enough disk space or inodes in " + path.getParent() + " for a temporary copy"
+                    + (bytes > 0 ? " of " + Math.ceilDiv(bytes, 1 << 20) + " MiB" : "") + "; free some space");
+        }
+    }
+
+    /** Ends the work if space runs short, also if it is the live data that grows. */
+    <T> T whileSpaceLasts(Supervised.Work<T> work) throws IOException, InterruptedException {
+        requireSpace(0);
+        return Supervised.call(work, () -> requireSpace(0));
+    }
+
+    boolean sharesFileSystem(Path other) throws IOException {
+        return Files.getAttribute(path, "unix:dev").equals(Files.getAttribute(other, "unix:dev"));
+    }
+
+    boolean hasReflinks() throws IOException, InterruptedException {
+        var probe = Files.writeString(path.resolve(".probe"), "probe");
+        try (var cp = Program.start(List.of("cp", "--reflink=always", probe.toString(), probe + "-copy"))) {
+            return cp.await().code() == 0;
+        }
+    }
+
+    @Override
+    public void close() {
+        try {
+            FileSystemCalls.delete(path);
+        } catch (IOException failure) {
+            LOG.warn("{}", failure.getMessage());
+        }
+    }
+}

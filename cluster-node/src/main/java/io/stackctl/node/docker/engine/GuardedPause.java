@@ -1,0 +1,138 @@
+package io.stackctl.node.docker.engine;
+
+import io.stackctl.node.docker.ContainerRuntime;
+import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.node.docker.http.EngineCall;
+import io.stackctl.node.docker.http.EngineHttp;
+import java.io.File;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/** Pauses containers, with a guard process that resumes them if the daemon does not. Used by one thread. */
+final class GuardedPause implements ContainerRuntime.Pause {
+    /** The daemon's death closes the pipe. The delay lets the engine finish a pause that was just requested. */
+    private static final String GUARD =
+            "trap '' HUP INT TERM; [ \"$(timeout -s KILL \"$0\" cat)\" = resumed ] || { sleep 1; exec \"$@\"; }";
+
+    private static final Duration GRACE = Duration.ofSeconds(5);
+    private static final Duration CALL = Duration.ofSeconds(10);
+    private static final int GUARD_ATTEMPTS = 300;
+
+    private final EngineHttp http;
+    private final Set<String> held;
+    private final Process guard;
+    private final List<String> requested = new ArrayList<>();
+    private boolean needsGuard;
+
+    private GuardedPause(EngineHttp http, Set<String> held, Process guard) {
+        this.http = http;
+        this.held = held;
+        this.guard = guard;
+    }
+
+    /** {@code held} contains the containers while they are paused. */
+    static GuardedPause begin(EngineHttp http, Set<String> held, List<String> containers, Duration limit)
+            throws RuntimeFailure {
+        var pause = new GuardedPause(http, held, startGuard(http.address(), containers, limit));
+        try {
+            for (var container : containers) {
+                pause.requested.add(container);
+                held.add(container);
+                http.call(EngineCall.post("containers", container, "pause").within(CALL));
+            }
+            return pause;
+        } catch (RuntimeFailure failure) {
+            // Without a response, the pause may still take effect.
+            pause.needsGuard = failure.unreachable() || Thread.currentThread().isInterrupted();
+            if (failure.kind() == RuntimeFailure.Kind.CONFLICT) {
+                held.remove(pause.requested.removeLast());
+            }
+            pause.close();
+            throw failure;
+        }
+    }
+
+    private static Process startGuard(URI engine, List<String> containers, Duration limit) throws RuntimeFailure {
+        try {
+            // An installed daemon names its jar through a file descriptor, which the guard does not inherit.
+            var classPath = new ArrayList<String>();
+            for (var entry : System.getProperty("java.class.path").split(":", -1)) {
+                classPath.add(new File(entry).getCanonicalPath());
+            }
+            var command = new ArrayList<>(List.of(
+                    "setsid",
+                    "sh",
+                    "-c",
+                    GUARD,
+                    Long.toString(limit.plus(GRACE).toSeconds()),
+                    System.getProperty("java.home") + "/bin/java",
+                    "-Xmx64m",
+                    "-XX:+UseSerialGC",
+                    "--enable-native-access=ALL-UNNAMED",
+                    "-cp",
+                    String.join(":", classPath),
+                    GuardedPause.class.getName(),
+                    engine.toString()));
+            command.addAll(containers);
+            return new ProcessBuilder(command)
+                    .redirectErrorStream(true)
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .start();
+        } catch (IOException failure) {
+            throw new RuntimeFailure(
+                    RuntimeFailure.Kind.REFUSED,
+                    "cannot start the process that guards a pause: " + failure.getMessage());
+        }
+    }
+
+    @Override
+    public void close() {
+        boolean interrupted = Thread.interrupted();
+        for (var container : requested) {
+            needsGuard |= !resume(http, container);
+            held.remove(container);
+        }
+        requested.clear();
+        try (var pipe = guard.getOutputStream()) {
+            if (!needsGuard) {
+                pipe.write("resumed".getBytes(StandardCharsets.US_ASCII));
+            }
+        } catch (IOException _) {
+            // The guard has ended already.
+        }
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Returns whether the container is known to be no longer paused. */
+    private static boolean resume(EngineHttp http, String container) {
+        try {
+            if (http.find(EngineCall.get("containers", container, "json").within(CALL))
+                    .filter(json -> json.path("State").path("Paused").asBoolean(false))
+                    .isPresent()) {
+                http.call(EngineCall.post("containers", container, "unpause").within(CALL));
+            }
+            return true;
+        } catch (RuntimeFailure _) {
+            return false;
+        }
+    }
+
+    /** The guard. Its arguments are the engine's address and the containers. */
+    public static void main(String[] arguments) throws InterruptedException {
+        var containers = new ArrayList<>(List.of(arguments));
+        try (var http = new EngineHttp(URI.create(containers.removeFirst()))) {
+            for (int attempt = 0; attempt < GUARD_ATTEMPTS && !containers.isEmpty(); attempt++) {
+                containers.removeIf(container -> resume(http, container));
+                TimeUnit.SECONDS.sleep(1);
+            }
+        }
+    }
+}
