@@ -164,7 +164,12 @@ public final class BackupSources {
                 .map(label -> policy(label, false, obstacles))
                 .toList();
         return new BackupSource(
-                copies.stream().map(copy -> copy.subject(state)).toList(),
+                copies.stream()
+                        .map(copy -> copy.subject(
+                                state,
+                                mounts(copy.name())
+                                        .anyMatch(mount -> mount.spec().mode().onEachNode())))
+                        .toList(),
                 Optional.of(copies.getFirst().node()),
                 List.copyOf(services.values()),
                 policies,

@@ -51,7 +51,7 @@ final class SnapshotMatcher {
                     // Without a location, the backups from before a service was renamed are of the same copy.
                     var identity = node.map(NodeId::value)
                             .or(() -> VolumeCopy.replica(copy).map(claim -> "slot " + claim.slot()))
-                            .orElse(users.isGlobal(name) ? copy : "slot 1");
+                            .orElse(copy.equals(VolumeCopy.ONLY) ? "slot 1" : copy);
                     matches.put(name + " " + identity, new Match(new PlannedRestore(name, restore), node.isPresent()));
                 });
             }
@@ -61,21 +61,25 @@ final class SnapshotMatcher {
 
     private Optional<NodeId> node(LocalVolume volume, String copy, BackupSnapshot snapshot) {
         var replica = VolumeCopy.replica(copy);
-        if (replica.isEmpty()) {
+        if (replica.isEmpty() && !copy.equals(VolumeCopy.ONLY)) {
             var origin = new NodeId(snapshot.nodeId());
             if (volume.isOn(origin)) {
-                return Optional.of(origin);
+                // A replica may have brought other data to that node since.
+                return Optional.of(origin).filter(node -> volume.claimsOn(node).isEmpty());
             }
-            if (users.isGlobal(volume.name()) || volume.copies().isEmpty()) {
-                return state.nodes()
-                        .get(origin)
-                        .map(Node::id)
-                        .or(() -> only(state.nodes()
-                                .values()
-                                .filter(node -> node.description().hostname().equals(snapshot.node()))
-                                .map(Node::id)))
-                        .filter(node -> !volume.copies().containsKey(node) || volume.isOn(node));
-            }
+
+            return state.nodes()
+                    .get(origin)
+                    .map(Node::id)
+                    .or(() -> only(state.nodes()
+                            .values()
+                            .filter(node -> node.description().hostname().equals(snapshot.node()))
+                            .map(Node::id)))
+                    .filter(node -> volume.isOn(node)
+                            ? volume.claimsOn(node).isEmpty()
+                            : !volume.copies().containsKey(node)
+                                    && (users.isGlobal(volume.name())
+                                            || volume.copies().isEmpty()));
         }
         int slot = replica.map(Claim::slot).orElse(1);
         var ofSlot = volume.nodes().stream()

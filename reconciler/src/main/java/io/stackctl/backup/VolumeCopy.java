@@ -7,11 +7,15 @@ import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.LocalVolume.Claim;
 import io.stackctl.cluster.NodeId;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** A volume's data on one node. */
 public record VolumeCopy(String name, NodeId node) implements Comparable<VolumeCopy> {
+    /** The name of a volume's only copy if no replica uses it, as with the volume of a job. */
+    static final String ONLY = "only";
+
     private static final Comparator<VolumeCopy> ORDER =
             Comparator.comparing(VolumeCopy::name).thenComparing(VolumeCopy::node);
     private static final Pattern REPLICA = Pattern.compile("(.+)\\.([1-9][0-9]{0,8})");
@@ -25,13 +29,19 @@ public record VolumeCopy(String name, NodeId node) implements Comparable<VolumeC
     }
 
     /** Names the copy after a replica where it can, because that name survives a move and a restore. */
-    public Subject subject(ClusterState state) {
+    public Subject subject(ClusterState state, boolean global) {
         return new Subject(
                 Kind.VOLUME,
                 name,
                 firstReplica(state)
                         .map(claim -> claim.service() + "." + claim.slot())
-                        .orElse(node.value()));
+                        .orElse(
+                                !global
+                                                && List.copyOf(volume(state, name)
+                                                                .nodes())
+                                                        .equals(List.of(node))
+                                        ? ONLY
+                                        : node.value()));
     }
 
     /** The replica that {@link #subject} has named a copy after. */

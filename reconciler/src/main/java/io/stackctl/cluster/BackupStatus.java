@@ -44,7 +44,7 @@ public record BackupStatus(
      * What is backed up.
      *
      * @param name of the volume, or of the service that makes the dump; otherwise empty
-     * @param copy which of a volume's copies: {@code SERVICE.SLOT} of a replica that uses it, or else its node's ID
+     * @param copy which of a volume's copies: {@code SERVICE.SLOT} of a replica that uses it, {@code only}, or else its node's ID
      */
     public record Subject(Kind kind, String name, String copy) {
         public static Subject of(Kind kind) {

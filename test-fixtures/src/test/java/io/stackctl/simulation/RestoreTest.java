@@ -83,6 +83,18 @@ class RestoreTest {
     }
 
     @Test
+    void aReplicaDoesNotGetTheCopyOfAFormerGlobalService() {
+        deployAndBackUp("db good:1 replicas=1 volume=data", "agent good:2 GLOBAL volume=data");
+        steps.deploy("db good:1 replicas=1 volume=data");
+
+        steps.accepted(new OperatorCommand.Restore("a", -1, false));
+        steps.scenario.comesToRest();
+
+        assertThat(running()).containsExactly("a_db.1 n0");
+        assertThat(backups.messages).contains("from node n2 is not restored");
+    }
+
+    @Test
     void restoringOneReplicaLeavesTheOthersRunning() {
         deployAndBackUp("db good:1 replicas=2 volume=data");
         var first = world.tasks().stream()
