@@ -13,6 +13,7 @@ import io.stackctl.policy.SpecPolicy;
 import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.MountSpec;
+import io.stackctl.spec.Namespace;
 import io.stackctl.spec.RunOnce;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.backup.BackupPolicy;
@@ -32,7 +33,7 @@ public final class BackupSources {
     /** Stands in for an invalid label, so that the error is reported within a minute. */
     private static final BackupPolicy INVALID = BackupPolicy.parse("schedule=* * * * *");
 
-    private record Mount(Service service, ServiceSpec spec, boolean writes, Optional<String> label) {}
+    private record Mount(Service service, ServiceSpec spec, boolean writes, boolean owns, Optional<String> label) {}
 
     private final ClusterState state;
     private final Map<String, List<Mount>> mounts = new TreeMap<>();
@@ -62,7 +63,12 @@ public final class BackupSources {
                         .get(BackupPolicy.VOLUME_LABEL + volume.name().orElseThrow()));
                 VolumeNames.of(spec, volume)
                         .forEach(name -> mounts.computeIfAbsent(name, _ -> new ArrayList<>())
-                                .add(new Mount(service, spec, !volume.readOnly(), label)));
+                                .add(new Mount(
+                                        service,
+                                        spec,
+                                        !volume.readOnly(),
+                                        volume.labels().containsKey(Namespace.LABEL),
+                                        label)));
             }
         }
     }
@@ -143,8 +149,10 @@ public final class BackupSources {
         return mounts.getOrDefault(name, List.of()).stream();
     }
 
+    /** A stack that mounts another stack's volume must not end its backups or shorten their retention. */
     private Stream<String> labels(String name) {
-        return mounts(name).flatMap(mount -> mount.label().stream());
+        boolean owned = mounts(name).anyMatch(Mount::owns);
+        return mounts(name).filter(mount -> mount.owns() || !owned).flatMap(mount -> mount.label().stream());
     }
 
     private BackupSource files(List<VolumeCopy> copies) {

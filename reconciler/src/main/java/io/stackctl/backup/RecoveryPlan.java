@@ -32,15 +32,27 @@ public record RecoveryPlan(List<Change> changes, List<String> warnings) {
         saved.volumes()
                 .forEach(volume -> volume.nodes().forEach(node -> copies.add(new VolumeCopy(volume.name(), node))));
         var users = VolumeUsers.of(saved);
+        var warnings = new ArrayList<String>();
         for (var match : new SnapshotMatcher(saved).newest(snapshots, Optional::of)) {
             var one = match.planned();
             var copy = new VolumeCopy(one.volume(), one.restore().from());
-            // The state may have been saved before the volume's first task started.
+            var snapshot = snapshots.stream()
+                    .filter(found -> found.id().equals(one.restore().snapshot()))
+                    .findFirst()
+                    .orElseThrow();
+            var known = VolumeCopy.volume(saved, copy.name()).copies();
+            // The state may have been saved before the copy's first task started.
             boolean newer = !users.of(copy.name()).isEmpty()
                     && (match.replaces() || !users.isGlobal(copy.name()))
-                    && VolumeCopy.volume(saved, copy.name()).copies().isEmpty();
+                    && (known.isEmpty()
+                            || (!known.containsKey(copy.node())
+                                    && snapshot.time().isAfter(saved.at())));
             if (lost.test(copy.node()) && (newer || (match.replaces() && copies.contains(copy)))) {
                 restores.put(copy, one.restore());
+                if (snapshot.live()) {
+                    warnings.add("the backup of volume " + copy.name()
+                            + " was taken without a pause, and may be inconsistent");
+                }
             }
         }
         // An unfinished restore keeps its snapshot, unless a backup shows that it has finished since.
@@ -54,7 +66,7 @@ public record RecoveryPlan(List<Change> changes, List<String> warnings) {
                                                 && snapshot.time().isAfter(saved.at()))
                                 ? newest
                                 : unfinished));
-        var warnings = new ArrayList<String>();
+
         for (var copy : copies) {
             if (lost.test(copy.node()) && !restores.containsKey(copy)) {
                 var hostname = VolumeReasons.name(saved, copy.node());

@@ -131,9 +131,20 @@ public final class RestoreOperations {
                         .toList());
     }
 
-    /** Lets tasks use the recorded copies as they are. */
+    /** Lets tasks use the recorded copies as they are. Restoring only some volumes of a service would mix two points in time, so the others are canceled too. */
     public static List<Change> cancel(ClusterState state, List<PlannedRestore> restores) {
-        return change(state, restores.stream().filter(one -> one.isIn(state)).toList(), RestoreOperations::without);
+        var selected = restores.stream().filter(one -> one.isIn(state)).toList();
+        var saved = selected.stream()
+                .filter(one -> !one.restore().snapshot().isEmpty())
+                .toList();
+        var related = RestorePlacement.groups(state, PlannedRestore.all(state)).stream()
+                .filter(group -> group.stream()
+                        .anyMatch(one -> saved.stream()
+                                .anyMatch(other ->
+                                        other.volume().equals(one.volume()) && other.isOfSameCopy(one.restore()))))
+                .flatMap(List::stream)
+                .filter(one -> !one.restore().snapshot().isEmpty());
+        return change(state, Stream.concat(selected.stream(), related).toList(), RestoreOperations::without);
     }
 
     private static LocalVolume without(LocalVolume volume, PlannedRestore one) {

@@ -52,11 +52,32 @@ final class SnapshotMatcher {
                     var identity = node.map(NodeId::value)
                             .or(() -> VolumeCopy.replica(copy).map(claim -> "slot " + claim.slot()))
                             .orElse(copy.equals(VolumeCopy.ONLY) ? "slot 1" : copy);
-                    matches.put(name + " " + identity, new Match(new PlannedRestore(name, restore), node.isPresent()));
+                    matches.remove(name + " " + copy);
+                    var earlier = matches.put(
+                            name + " " + identity, new Match(new PlannedRestore(name, restore), node.isPresent()));
+                    // Services that constraints keep apart each have a first replica.
+                    if (earlier != null
+                            && node.isEmpty()
+                            && isOfAnotherService(
+                                    earlier.planned().restore(),
+                                    restore,
+                                    snapshot.services().stream()
+                                            .flatMap(service -> rename.apply(service).stream())
+                                            .toList())) {
+                        matches.put(name + " " + earlier.planned().restore().copy(), earlier);
+                    }
                 });
             }
         }
         return List.copyOf(matches.values());
+    }
+
+    private static boolean isOfAnotherService(Restore earlier, Restore later, List<String> services) {
+        return !earlier.from().equals(later.from())
+                && !earlier.copy().equals(later.copy())
+                && VolumeCopy.replica(earlier.copy())
+                        .filter(claim -> services.contains(claim.service()))
+                        .isPresent();
     }
 
     private Optional<NodeId> node(LocalVolume volume, String copy, BackupSnapshot snapshot) {

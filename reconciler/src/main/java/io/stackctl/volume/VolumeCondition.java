@@ -23,7 +23,8 @@ public enum VolumeCondition {
     }
 
     private static String remedy(String volume, String node) {
-        return "; restore it with `stackctl backup restore " + volume + "` or `stackctl volume import --replace --node "
+        return "; restore it with `stackctl backup restore --from " + node + " " + volume
+                + "` or `stackctl volume import --replace --node "
                 + node + " " + volume
                 + " FILE`, use a node's copy as it is with `stackctl volume move --use-existing " + volume
                 + " NODE`, or give the data up with `stackctl volume forget --node " + node + " " + volume + "`";

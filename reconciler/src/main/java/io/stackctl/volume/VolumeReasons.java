@@ -35,11 +35,11 @@ public final class VolumeReasons {
         }
         var found = state.nodes().get(id);
         if (found.isEmpty()) {
-            return head + ", which was removed from the cluster; " + orRestore(state, volume) + removed(volume);
+            return head + ", which was removed from the cluster; " + orRestore(state, volume, name) + removed(volume);
         }
         var node = found.get();
         if (node.status().state() != Node.State.READY) {
-            return head + ", which is down; bring the node back, or " + orRestore(state, volume) + lost(volume);
+            return head + ", which is down; bring the node back, or " + orRestore(state, volume, name) + lost(volume);
         }
         return switch (node.availability()) {
             case ACTIVE -> head + " (" + rejection + "); " + move(volume);
@@ -114,17 +114,24 @@ public final class VolumeReasons {
         return "volume " + volume + " is being restored from a backup"
                 + (restore.error().isEmpty()
                         ? ""
-                        : ", but " + restore.error() + "; the restore is retried until you run " + cancel);
+                        : ", but " + restore.error() + "; the restore is retried until you start another one or run "
+                                + cancel);
     }
 
     /** Suggests a restore if the volume has a backup. */
-    private static String orRestore(ClusterState state, String volume) {
+    private static String orRestore(ClusterState state, String volume, String node) {
+        // Without --from, the other replicas would be restored too.
+        var from = state.volumes()
+                .get(volume)
+                .filter(known -> known.nodes().size() > 1)
+                .map(_ -> "--from " + node + " ")
+                .orElse("");
         return state.backupStatuses()
                         .values()
                         .anyMatch(status -> status.subject().kind() == BackupStatus.Kind.VOLUME
                                 && status.subject().name().equals(volume)
                                 && status.lastSuccess().isPresent())
-                ? "run `stackctl backup restore " + volume + "`, or "
+                ? "run `stackctl backup restore " + from + volume + "`, or "
                 : "";
     }
 

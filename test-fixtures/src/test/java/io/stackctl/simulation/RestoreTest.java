@@ -95,6 +95,39 @@ class RestoreTest {
     }
 
     @Test
+    void theSeparateCopiesOfTwoServicesStaySeparateInAnotherStack() {
+        deployAndBackUp("one good:1 replicas=1 volume=data node=n0", "two good:2 replicas=1 volume=data node=n1");
+        steps.accepted(new OperatorCommand.Backup("a"));
+
+        assertThat(planned("a", Optional.of("b"))).containsExactlyInAnyOrder("b_data n0", "b_data n1");
+    }
+
+    @Test
+    void cancelingOneVolumeCancelsTheOthersOfItsService() {
+        deployAndBackUp(DATABASE, "web good:2 replicas=1 volume=uploads");
+        var waiting = world.state.with(
+                RecoveryPlan.of(world.state, _ -> true, backups.snapshots, 0).changes());
+
+        var canceled = waiting.with(
+                RestoreOperations.cancel(waiting, PlannedRestore.all(waiting).subList(0, 1)));
+
+        assertThat(PlannedRestore.all(canceled)).map(PlannedRestore::volume).containsExactly("a_uploads");
+    }
+
+    @Test
+    void aRecoveryRestoresACopyThatIsNewerThanTheSavedState() {
+        steps.deploy("db good:1 replicas=1 volume=data");
+        var saved = world.state;
+        deployAndBackUp("db good:1 replicas=2 volume=data");
+
+        var plan = RecoveryPlan.of(saved, _ -> true, backups.snapshots, 0);
+
+        assertThat(PlannedRestore.all(saved.with(plan.changes())))
+                .map(one -> one.restore().copy())
+                .containsExactly("a_db.1", "a_db.2");
+    }
+
+    @Test
     void restoringOneReplicaLeavesTheOthersRunning() {
         deployAndBackUp("db good:1 replicas=2 volume=data");
         var first = world.tasks().stream()

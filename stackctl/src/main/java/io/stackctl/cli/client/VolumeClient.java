@@ -139,6 +139,9 @@ public final class VolumeClient {
             long expected = 0;
             var part = call.read();
             for (; part != null && !part.hasDigest(); part = call.read()) {
+                if (part.hasStep()) {
+                    progress.step(part.getStep());
+                }
                 expected = part.hasExpected() ? part.getExpected() : expected;
                 archive.write(checksum.add(part.getData()));
                 progress.copied(checksum.bytes(), expected);

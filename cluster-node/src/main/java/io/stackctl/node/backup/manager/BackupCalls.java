@@ -148,7 +148,7 @@ record BackupCalls(Operation operation, Principal caller, Reservations reservati
         if (selector.getTarget().isEmpty() && selector.getId().isEmpty()) {
             access().requireAdmin("checking a whole repository");
             for (var name : OpenRepository.names(operation.state(), selector.getRepository())) {
-                try (var _ = reservations.reserve(Needs.repository(name, true), operation)) {
+                try (var _ = reservations.reserve(Needs.repository(name), operation)) {
                     operation.step("Reading all data of repository " + name);
                     OpenRepository.of(operation.state(), name).use(operation, Restic::check);
                     operation.committed("Repository " + name + " is intact");
@@ -163,7 +163,7 @@ record BackupCalls(Operation operation, Principal caller, Reservations reservati
                 .forEach(snapshot -> snapshot.subjects()
                         .forEach(subject -> newest.put(BackupStatus.key(snapshot.repository(), subject), snapshot)));
         for (var snapshot : new LinkedHashSet<>(newest.values())) {
-            try (var _ = reservations.reserve(Needs.repository(snapshot.repository(), false), operation)) {
+            try (var _ = reservations.reserve(Needs.repository(snapshot.repository()), operation)) {
                 var contents =
                         snapshot.subjects().stream().map(BackupSnapshot::path).collect(Collectors.joining(", "))
                                 + " in backup " + snapshot.backup();
@@ -211,7 +211,7 @@ record BackupCalls(Operation operation, Principal caller, Reservations reservati
             }
             return;
         }
-        var restore = new RestoreRunner(runner.nodes(), operation, plan.restores());
+        var restore = new RestoreRunner(runner.nodes(), reservations, operation, plan.restores());
         try (var _ = reservations.reserve(Needs.of(plan.restores()), operation)) {
             restore.start(state, snapshots);
         }
@@ -230,7 +230,7 @@ record BackupCalls(Operation operation, Principal caller, Reservations reservati
                 .id());
     }
 
-    ChangeVolumes cancel(CancelRestoreRequest request) throws StatusException {
+    void cancel(CancelRestoreRequest request) throws StatusException, InterruptedException {
         var target = Refusals.validName(request.getTarget());
         var users = VolumeUsers.of(operation.state());
         var restores = PlannedRestore.all(operation.state()).stream()
@@ -242,11 +242,17 @@ record BackupCalls(Operation operation, Principal caller, Reservations reservati
         for (var one : restores) {
             access().requireVolume(one.volume());
         }
-        return new ChangeVolumes(
+        var change = new ChangeVolumes(
                 new RequestId(request.getRequestId()),
                 "cancel the restore of " + target,
                 (state, _) -> restores.stream().anyMatch(one -> one.isIn(state))
                         ? new Outcome.Accepted(RestoreOperations.cancel(state, restores))
                         : new Outcome.Refused(target + " has no unfinished restore; see `stackctl backup status`"));
+        try (var _ = reservations
+                .tryReserve(Needs.toSwap(restores))
+                .orElseThrow(() ->
+                        Refusals.refused("the data is being swapped in, so the restore cannot be canceled now"))) {
+            var _ = change.apply(operation.loop());
+        }
     }
 }

@@ -93,7 +93,7 @@ final class BackupScheduler implements Runnable {
                             group.getFirst().restore().repository(),
                             Needs.of(group),
                             threads,
-                            new RestoreRunner(runner.nodes(), operation, group)::resume)) {
+                            new RestoreRunner(runner.nodes(), reservations, operation, group)::resume)) {
                 restoreAttempts.put(
                         key(group),
                         new Attempts(

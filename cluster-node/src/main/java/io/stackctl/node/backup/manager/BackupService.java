@@ -104,7 +104,10 @@ public final class BackupService extends BackupsGrpc.BackupsImplBase implements 
 
     @Override
     public void cancelRestore(CancelRestoreRequest request, StreamObserver<VolumeChangedReply> observer) {
-        change(observer, () -> calls(Optional.empty()).cancel(request));
+        Replies.respond(observer, () -> {
+            calls(Optional.empty()).cancel(request);
+            return VolumeChangedReply.getDefaultInstance();
+        });
     }
 
     @Override

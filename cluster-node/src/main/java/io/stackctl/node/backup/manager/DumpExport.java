@@ -12,6 +12,7 @@ import io.stackctl.wire.proto.VolumeArchivePart;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 
 /** Streams a dump from a repository to a client. */
@@ -42,6 +43,9 @@ final class DumpExport extends OutputStream {
         access.requireContents(dump);
         OpenRepository.of(access.state(), dump.repository()).use(guard, restic -> {
             var export = new DumpExport(client);
+            export.send(VolumeArchivePart.newBuilder()
+                    .setStep("Exporting backup " + dump.backup() + " of "
+                            + dump.time().truncatedTo(ChronoUnit.SECONDS)));
             export.send(VolumeArchivePart.newBuilder().setExpected(dump.size()));
             try (var parts = new BufferedOutputStream(export, ArchiveChecksum.PART_BYTES)) {
                 restic.dump(dump.id(), "/" + BackupSnapshot.path(dump.subjects().getFirst()), parts);

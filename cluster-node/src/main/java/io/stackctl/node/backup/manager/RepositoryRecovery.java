@@ -94,7 +94,7 @@ public final class RepositoryRecovery implements AutoCloseable {
                 id -> state.nodes().get(id).filter(this::keeps).isEmpty(),
                 volumes.snapshots(),
                 options.getNodes());
-        warnings.addAll(volumes.failures());
+        volumes.failures().forEach(failure -> warnings.add(failure + "; newer backups in it are not restored"));
         warnings.addAll(plan.warnings());
         ClusterArchive.incompleteImages(state, layers())
                 .forEach(name -> warnings.add("the backup lacks a layer of image " + name + "; push it again"));

@@ -40,9 +40,14 @@ final class Reservations {
                             .toList());
         }
 
-        static Needs repository(String name, boolean exclusive) {
-            var names = List.of("repository " + name);
-            return exclusive ? new Needs(names, List.of()) : new Needs(List.of(), names);
+        static Needs repository(String name) {
+            return new Needs(List.of(), List.of("repository " + name));
+        }
+
+        /** A cancellation would let a task start on a directory that is about to be swapped out. */
+        static Needs toSwap(List<PlannedRestore> restores) {
+            return new Needs(
+                    restores.stream().map(one -> "swap " + one.volume()).toList(), List.of());
         }
 
         private boolean excludes(Needs other) {
@@ -77,7 +82,7 @@ final class Reservations {
 
     synchronized long users(String repository) {
         return held.stream()
-                .filter(other -> other.needs.excludes(Needs.repository(repository, true)))
+                .filter(other -> other.needs.shared().contains("repository " + repository))
                 .count();
     }
 

@@ -11,6 +11,7 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
 import io.stackctl.node.volume.manager.Guard;
 import io.stackctl.node.volume.manager.NodeCall;
+import io.stackctl.node.volume.manager.NodeCopies;
 import io.stackctl.node.volume.manager.Refusals;
 import io.stackctl.node.volume.manager.VolumeListing;
 import io.stackctl.node.volume.manager.VolumeNodes;
@@ -38,7 +39,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Restores volumes: download and verify all of them, stop their tasks, swap, commit. The caller holds the reservation. */
-record RestoreRunner(VolumeNodes nodes, Operation operation, List<PlannedRestore> restores) {
+record RestoreRunner(VolumeNodes nodes, Reservations reservations, Operation operation, List<PlannedRestore> restores) {
     private static final Logger LOG = LoggerFactory.getLogger(RestoreRunner.class);
 
     /** Until the downloads are complete, a failure changes nothing. After that, the leader resumes the restore. */
@@ -58,6 +59,7 @@ record RestoreRunner(VolumeNodes nodes, Operation operation, List<PlannedRestore
             try {
                 results = swap(calls);
             } catch (StatusException failure) {
+                requireWanted();
                 throw Refusals.refused(
                         Operation.reason(failure)
                                 + "; the services stay stopped while the leader retries the restore, see `stackctl backup status`");
@@ -137,6 +139,8 @@ record RestoreRunner(VolumeNodes nodes, Operation operation, List<PlannedRestore
                             () -> stack(one, snapshot)
                                     .ifPresent(stack -> command.addAllLabels(
                                             Pairs.toMessages(new TreeMap<>(Map.of(Namespace.LABEL, stack))))));
+            // A container that is not a task would make this swap fail after others have succeeded.
+            var _ = NodeCopies.query(state, nodes, one.node(), List.of(one.volume()), false, guard);
             operation.step("Downloading " + describe(state, one, snapshot));
             calls.add(nodes.open(one.node(), VolumeCommand.newBuilder().setRestore(command), guard));
             var _ = operation.result(calls.getLast());
@@ -160,6 +164,13 @@ record RestoreRunner(VolumeNodes nodes, Operation operation, List<PlannedRestore
             requireWanted();
             detached.pause(end, "the tasks of " + names() + " did not stop in time");
         }
+        try (var _ = reservations.reserve(Reservations.Needs.toSwap(restores), detached)) {
+            return activate(calls, detached);
+        }
+    }
+
+    private List<String> activate(List<NodeCall> calls, Operation detached)
+            throws StatusException, InterruptedException {
         // Confirms with a quorum that this manager still leads.
         detached.store("confirm the restore of " + names(), _ -> List.of());
         requireWanted();

@@ -16,13 +16,13 @@ import java.util.SortedMap;
 import java.util.TreeSet;
 
 /** What a node has of a transfer's volumes. It is checked before any task is stopped; the node checks again later. */
-record NodeCopies(ClusterState state, NodeId node, SortedMap<String, EngineVolumeMessage> found) {
+public record NodeCopies(ClusterState state, NodeId node, SortedMap<String, EngineVolumeMessage> found) {
     /**
      * Fails if a container that the cluster cannot stop mounts one of the volumes.
      *
      * @param source whether the volumes are to be copied from the node: they are measured, and must not have disappeared
      */
-    static NodeCopies query(
+    public static NodeCopies query(
             ClusterState state, VolumeNodes nodes, NodeId node, List<String> volumes, boolean source, Guard guard)
             throws StatusException, InterruptedException {
         var users = VolumeUsers.of(state);
