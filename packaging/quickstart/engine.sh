@@ -25,6 +25,7 @@ ensure_network_packages() {
 ensure_engine() {
   engine_is_installed || ensure_engine_packages
   ensure_network_packages
+  has_program restic || install_packages "backups" restic || true
   engine_answers && return 0
   [ "$engine" = unix:///var/run/docker.sock ] || fail "cannot connect to the Docker Engine at $engine (DOCKER_HOST): start it, or unset DOCKER_HOST"
   mkdir -p "$state/engine"

@@ -33,6 +33,13 @@ final class SoakImages {
             done
             """;
 
+    static final String POSTGRES_FILES = """
+                cp -aL --parents /usr/lib/postgresql/*/bin /usr/lib/postgresql/*/lib/*.so /usr/share/postgresql /image
+                ln -s /usr/lib/postgresql/* /image/postgres
+                echo postgres:x:999:999::/:/bin/sh >> /image/etc/passwd
+                echo postgres:x:999: >> /image/etc/group
+                """;
+
     private SoakImages() {}
 
     static void loadPostgres(Lab lab) {
@@ -40,12 +47,7 @@ final class SoakImages {
                 lab,
                 POSTGRES,
                 PackageLayer.with("postgresql"),
-                """
-                cp -aL --parents /usr/lib/postgresql/*/bin /usr/lib/postgresql/*/lib/*.so /usr/share/postgresql /image
-                ln -s /usr/lib/postgresql/* /image/postgres
-                echo postgres:x:999:999::/:/bin/sh >> /image/etc/passwd
-                echo postgres:x:999: >> /image/etc/group
-                """,
+                POSTGRES_FILES,
                 List.of("/usr/lib/postgresql/*/bin/postgres", "/usr/lib/postgresql/*/bin/psql"));
     }
 

@@ -17,6 +17,7 @@ import io.stackctl.node.agent.task.NetworkJoiner;
 import io.stackctl.node.agent.task.PortProbe;
 import io.stackctl.node.agent.task.Reporter;
 import io.stackctl.node.agent.task.TaskSockets;
+import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.docker.engine.DockerRuntime;
 import io.stackctl.node.docker.mount.SecretFiles;
 import io.stackctl.node.limits.AgentLimits;
@@ -25,6 +26,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -193,6 +195,26 @@ class DockerCommandsTest {
                     .contains("running healthy");
         });
         assertThat(container("t1", Phase.RUNNING)).isEqualTo(container);
+    }
+
+    @Test
+    void aBackupsPauseOutlastsTheLimitButDoesNotDelayAStop() throws RuntimeFailure {
+        assign(idle("t1").image(TestImages.HEALTH));
+        var container = container("t1", Phase.RUNNING);
+        try (var _ = runtime.pause(List.of(container), LIMIT)) {
+            var end = Instant.now().plus(AgentLimits.PAUSE_POLL.multipliedBy(2));
+            Await.until("the runner has polled", LIMIT, () -> {
+                clock.pass(AgentLimits.PAUSE);
+                return Instant.now().isAfter(end);
+            });
+            assertThat(runtime.inspect(container).orElseThrow().paused()).isTrue();
+            assertThat(container("t1", Phase.RUNNING)).isEqualTo(container);
+            runtime.stop(container, LIMIT);
+            assertThat(runtime.inspect(container).orElseThrow().exitCode())
+                    .as("not killed")
+                    .isNotEqualTo(137);
+            assertThat(docker("ps", "-q")).isEmpty();
+        }
     }
 
     @Test

@@ -130,6 +130,8 @@ final class Mirror {
     /** Renaming a directory changes its ctime and its parent's, but not that of its files. So if both have changed, all its files are dropped. */
     private static void dropChanged(Path original, Path directory, FileTime since, boolean parentChanged, boolean all)
             throws IOException, InterruptedException {
+        // New directories would inherit a setgid bit, which cp does not clear. It restores this mode when it is done.
+        Files.setAttribute(directory, "unix:mode", 0700);
         try (var entries = Files.newDirectoryStream(directory)) {
             for (var entry : entries) {
                 if (Thread.interrupted()) {

@@ -1,29 +1,186 @@
 package io.stackctl.node.backup.restic;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.stackctl.fixtures.Commands;
+import io.stackctl.node.Await;
+import io.stackctl.wire.Pairs;
 import io.stackctl.wire.proto.ResticAccess;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ResticTest {
-    @TempDir
-    Path root;
+    private static final ResticLimits SHORT =
+            new ResticLimits(Duration.ofMillis(500), Duration.ofMinutes(1), Duration.ZERO);
+
+    private final Path root;
+    private final ResticAccess access;
+    private final Restic restic;
+
+    ResticTest(@TempDir Path root) throws Exception {
+        this.root = root;
+        access = TestRepository.create(root.resolve("repository"));
+        restic = new Restic(access);
+        Files.writeString(root.resolve("-file"), "one");
+    }
+
+    @BeforeAll
+    static void requireRestic() {
+        assumeTrue(Restic.version().isPresent(), "needs restic");
+    }
 
     @Test
-    void savesAndRestores() throws Exception {
-        var owner = ResticAccess.newBuilder()
-                .setLocation(root + "/r")
-                .setPassword("a long pässphrase")
-                .build();
-        var restic = new Restic(Restic.prepare(owner, false).forNodes());
-        Files.writeString(root.resolve("a"), "one");
-        var id = restic.backup(root, List.of("a"), List.of("a=1"));
-        assertThat(restic.snapshots(List.of("a=1"))).containsExactly(new Restic.Snapshot(id, List.of("a=1")));
-        restic.restore(id, root.resolve("out"));
-        assertThat(root.resolve("out/a")).hasContent("one");
+    void aNewRepositoryGetsAKeyForNodesThatThePassphraseRecovers() throws Exception {
+        var owner = at(root + "/new");
+        assertThatThrownBy(() -> Restic.prepare(owner, true)).hasMessageContaining("no repository");
+        assertThat(root.resolve("new")).doesNotExist();
+        var first = Restic.prepare(owner, false);
+        assertThat(first.created()).isTrue();
+        assertThat(first.forNodes().getPassword()).matches("[0-9a-f]{64}");
+        assertThat(entries("new/keys"))
+                .hasSize(2)
+                .anyMatch(key -> key.startsWith(first.forNodes().getKeyId()));
+        assertThat(Restic.prepare(owner, true)).isEqualTo(new Restic.Prepared(first.id(), first.forNodes(), false));
+    }
+
+    @Test
+    void aWrongPassphraseOrAMissingKeyChangesNothing() throws Exception {
+        assertThatThrownBy(() ->
+                        Restic.prepare(access.toBuilder().setPassword("another").build(), false))
+                .hasMessageContaining("check the passphrase");
+        assertThatThrownBy(() -> Restic.prepare(access, true)).hasMessageContaining("has no key");
+        assertThat(entries("repository/keys")).hasSize(1);
+    }
+
+    @Test
+    void snapshotsAreListedReadCheckedAndForgotten() throws Exception {
+        assertThat(restic.snapshots(List.of())).isEmpty();
+        var first = restic.backup(root, List.of("-file"), List.of("a=1", "b=1"));
+        var second = restic.backupImmutable(root, List.of("-file"), List.of("a=1"));
+        assertThat(restic.snapshots(List.of("a=1", "b=1")))
+                .containsExactly(new Restic.Snapshot(first, List.of("a=1", "b=1")));
+        restic.restore(first, root.resolve("out"));
+        assertThat(root.resolve("out/-file")).hasContent("one");
+        restic.forget(List.of(first));
+        assertThat(restic.has(first)).isFalse();
+        assertThat(restic.has(second)).isTrue();
+        var out = new ByteArrayOutputStream();
+        restic.dump(second, "/-file", out);
+        assertThat(out.toString(StandardCharsets.UTF_8)).isEqualTo("one");
+        restic.check();
+        shell("rm -f repository/index/*");
+        assertThatThrownBy(restic::check).isInstanceOf(IOException.class);
+    }
+
+    @Test
+    void aLiveLockIsRespectedAndAStaleOneHeals() throws Exception {
+        var backup = endlessBackup();
+        try {
+            assertThatThrownBy(() -> new Restic(access, SHORT).forget(List.of()))
+                    .hasMessageContaining("already locked");
+            shell("cp repository/locks/* .");
+        } finally {
+            backup.interrupt();
+            backup.join();
+        }
+        assertThat(entries("repository/locks")).as("after an interrupt").isEmpty();
+        shell("cp [0-9a-f][0-9a-f][0-9a-f]* repository/locks");
+        new Restic(access, SHORT).forget(List.of());
+        assertThat(entries("repository/locks")).isEmpty();
+    }
+
+    @Test
+    void anIncompleteSnapshotIsNotListedEvenIfItCannotBeRemoved() throws Exception {
+        // Not even root can read a file whose path is this long.
+        shell(
+                "name=$(printf %0200d 0); mkdir deep; for i in $(seq 22); do mkdir next; mv deep next/$name; mv next deep; done");
+        var other = endlessBackup();
+        try {
+            assertThatThrownBy(() -> restic.backup(root, List.of("deep"), List.of("a=1")))
+                    .hasMessageContaining("discarded");
+        } finally {
+            other.interrupt();
+            other.join();
+            shell("rm -r deep");
+        }
+        assertThat(entries("repository/snapshots")).isNotEmpty();
+        assertThat(restic.snapshots(List.of("a=1"))).isEmpty();
+        assertThat(restic.snapshots(List.of())).isEmpty();
+    }
+
+    @Test
+    void aSilentServerFailsInTimeWithoutRevealingItsPassword() throws Exception {
+        try (var server = new ServerSocket(0, 5, InetAddress.ofLiteral("127.0.0.1"))) {
+            var silent = at("rest:http://127.0.0.1:" + server.getLocalPort() + "/").toBuilder()
+                    .addAllEnvironment(Pairs.toMessages(
+                            Map.of("RESTIC_REST_USERNAME", "me", "RESTIC_REST_PASSWORD", "s3cret /$@")))
+                    .build();
+            assertThatThrownBy(() -> new Restic(silent, SHORT).snapshots(List.of()))
+                    .hasMessageContaining("does not respond")
+                    .hasMessageNotContaining("s3cret");
+            assertThat(AccessRules.location(silent)).startsWith("rest:http://me:s3cret%20%2F%24%40@127.0.0.1:");
+        }
+    }
+
+    @Test
+    void unsafeSettingsAreRefused() {
+        for (var location : List.of(
+                "", "relative", "--repo=/a", "sftp:-oOption:/a", "sftp:me@-oOption:/a", "rclone::local:/a", "/a\nb")) {
+            assertThatThrownBy(() -> AccessRules.validate(at(location)))
+                    .hasMessageContaining("invalid repository location");
+        }
+        assertThatThrownBy(() -> AccessRules.validate(at("s3:http://127.0.0.1/a")))
+                .hasMessageContaining("AWS_ACCESS_KEY_ID");
+        for (var name : List.of("LD_PRELOAD", "PATH", "RESTIC_PASSWORD_COMMAND")) {
+            assertThatThrownBy(() -> AccessRules.validate(access.toBuilder()
+                            .addEnvironment(Pairs.message(name, "a"))
+                            .build()))
+                    .hasMessageContaining(name + " is not allowed");
+        }
+        assertThat(Restic.display("rest:https://me:p@ss/word@example.com/a")).isEqualTo("rest:https://example.com/a");
+        assertThat(AccessRules.redact(at("rest:https://me:s3cret/x@example.com"), "invalid port :s3cret"))
+                .doesNotContain("s3cret");
+    }
+
+    /** Holds a lock while it reads a huge hole. */
+    private Thread endlessBackup() throws Exception {
+        shell("truncate -s 1T hole");
+        var thread = Thread.ofPlatform()
+                .daemon()
+                .start(new FutureTask<>(() -> restic.backup(root, List.of("hole"), List.of())));
+        Await.until(
+                "restic reads the file",
+                () -> ProcessHandle.current()
+                        .children()
+                        .anyMatch(child -> Commands.output("ls", "-l", "/proc/" + child.pid() + "/fd")
+                                .toString()
+                                .contains(root + "/hole")));
+        return thread;
+    }
+
+    private ResticAccess at(String location) {
+        return access.toBuilder().setLocation(location).build();
+    }
+
+    private List<String> entries(String directory) {
+        return Commands.output("ls", root.resolve(directory).toString());
+    }
+
+    private void shell(String script) {
+        Commands.require(List.of("sh", "-ec", "cd \"$0\"; " + script, root.toString()));
     }
 }

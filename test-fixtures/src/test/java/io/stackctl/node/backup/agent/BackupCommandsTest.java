@@ -1,0 +1,344 @@
+package io.stackctl.node.backup.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.stackctl.backup.BackupSnapshot;
+import io.stackctl.cluster.ClusterId;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.fixtures.Await;
+import io.stackctl.fixtures.Commands;
+import io.stackctl.fixtures.engine.TestEngine;
+import io.stackctl.fixtures.engine.TestImages;
+import io.stackctl.node.agent.link.ManagerLink;
+import io.stackctl.node.agent.process.KernelProcesses;
+import io.stackctl.node.backup.restic.Restic;
+import io.stackctl.node.backup.restic.TestRepository;
+import io.stackctl.node.docker.EngineVolumes;
+import io.stackctl.node.docker.Owner;
+import io.stackctl.node.docker.engine.DockerRuntime;
+import io.stackctl.node.volume.files.PinnedFile;
+import io.stackctl.node.volume.files.ProjectSync;
+import io.stackctl.node.volume.files.UsedVolumes;
+import io.stackctl.node.volume.files.VolumeWriter;
+import io.stackctl.spec.Namespace;
+import io.stackctl.spec.archive.ArchiveEntry;
+import io.stackctl.spec.archive.Manifest;
+import io.stackctl.volume.VolumeCondition;
+import io.stackctl.wire.ArchiveCodec;
+import io.stackctl.wire.proto.BackupResult;
+import io.stackctl.wire.proto.DumpBackup;
+import io.stackctl.wire.proto.ExecInput;
+import io.stackctl.wire.proto.ExecOutput;
+import io.stackctl.wire.proto.ResticAccess;
+import io.stackctl.wire.proto.VolumeBackup;
+import io.stackctl.wire.proto.VolumeRestore;
+import java.io.ByteArrayOutputStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A node's backup commands, with a real engine and restic. */
+@Tag("e2e")
+class BackupCommandsTest {
+    private static final Duration LIMIT = Duration.ofMinutes(1);
+    private static final Owner OWNER = new Owner(new ClusterId("c1"), new NodeId("n1"));
+    private static TestEngine engine;
+
+    private final DockerRuntime runtime;
+    private final EngineVolumes volumes;
+    private final ResticAccess repository;
+    private final UsedVolumes used;
+    private final BackupCommands commands;
+
+    /** The manager's end of a command. */
+    private static final class Leader implements ManagerLink.CommandStream {
+        private final boolean activates;
+        private volatile BackupResult result = BackupResult.getDefaultInstance();
+        private volatile boolean closed;
+
+        Leader(boolean activates) {
+            this.activates = activates;
+        }
+
+        @Override
+        public boolean send(ExecOutput output) {
+            if (output.hasBackup()) {
+                result = output.getBackup();
+            }
+            return !closed;
+        }
+
+        @Override
+        public Optional<ExecInput> receive() {
+            return Optional.of(ExecInput.newBuilder().setActivate(true).build()).filter(_ -> activates);
+        }
+
+        @Override
+        public void finish() {}
+
+        @Override
+        public void close() {
+            closed = true;
+        }
+    }
+
+    /** Pauses a container, and waits to be killed. */
+    static final class Daemon {
+        private Daemon() {}
+
+        public static void main(String[] arguments) throws Exception {
+            var runtime = new DockerRuntime(URI.create(arguments[0]), OWNER);
+            try (var _ = Scratch.create(runtime.volumes().orElseThrow());
+                    var _ = runtime.pause(List.of(arguments[1]), Duration.ofHours(1))) {
+                var _ = System.in.read();
+            }
+        }
+    }
+
+    BackupCommandsTest(@TempDir Path root) throws Exception {
+        runtime = new DockerRuntime(URI.create(engine.host()), OWNER);
+        volumes = runtime.volumes().orElseThrow();
+        repository = TestRepository.create(root.resolve("repository"));
+        used = new UsedVolumes(root.resolve("used"), runtime.volumes());
+        commands = new BackupCommands(runtime, used, new KernelProcesses());
+    }
+
+    @BeforeAll
+    static void boot() {
+        engine = TestEngine.start();
+    }
+
+    @AfterAll
+    static void stop() {
+        engine.close();
+    }
+
+    @AfterEach
+    void noTemporaryFilesRemain() {
+        var left = shell("ls");
+        runtime.close();
+        engine.clear();
+        assertThat(left).doesNotContain("scratch");
+    }
+
+    @Test
+    void twoVolumesShowOneInstantAndOnlyTheOperatorsPauseRemains() throws Exception {
+        var writer = run("-v a1:/a -v b1:/b", "while :; do echo >> /a/n; echo >> /b/n; done");
+        var other = run("-v a1:/a", "sleep 999");
+        shell("docker pause " + other);
+        var snapshot = backup(LIMIT, false, "a1", "b1");
+        assertThat(status(writer)).isEqualTo("running");
+        assertThat(status(other)).isEqualTo("paused");
+        restore(snapshot, "a1", "a2", true);
+        restore(snapshot, "b1", "b2", true);
+        assertThat(Files.size(data("a2/_data/n")) - Files.size(data("b2/_data/n")))
+                .isBetween(0L, 1L);
+        assertThatThrownBy(() -> restore(snapshot, "b1", "b1", true)).hasMessageContaining("in use");
+    }
+
+    @Test
+    void aRestoreKeepsAttributesAndTheReplacedData() throws Exception {
+        shell("""
+    docker volume create empty; docker volume create --label com.docker.stack.namespace=shop files; cd files/_data
+    mkdir d; echo old > d/f; ln d/f hard; ln -s /gone link; mkfifo fifo; mknod device c 1 3; echo x > "$(printf '\\377')"
+    echo x > program; chown -hR 70:71 .; chmod 4755 program; chmod 2750 .; setfattr -n user.note -v hello . d/f
+    setfattr -n security.capability -v 0x0100000200040000000000000000000000000000 program
+    setfattr -n system.posix_acl_access -v 0x0200000001000600ffffffff020004002100000004000400ffffffff10000400ffffffff20000000ffffffff hard
+    """);
+        var describe =
+                "cd files/_data; find . -printf '%p %y %m %U:%G %n %T@ %l\\n' | sort; getfattr -d -m - . hard program; cat hard";
+        var before = shell(describe);
+        var snapshot = backup(LIMIT, false, "files", "empty");
+        shell("echo new > files/_data/hard");
+        var kept = restore(snapshot, "files", "files", true);
+        assertThat(shell(describe)).isEqualTo(before);
+        assertThat(data(kept + "/_data/hard")).hasContent("new");
+        assertThat(volumes.find(kept).orElseThrow().labels()).containsEntry(Namespace.LABEL, "shop");
+        assertThat(restore(snapshot, "empty", "empty", true)).isEmpty();
+
+        assertThatThrownBy(() -> restore(snapshot, "files", "absent", false)).hasMessageContaining("did not confirm");
+        assertThatThrownBy(() -> restore(snapshot, "other", "absent", true)).hasMessageContaining("no directory");
+        assertThatThrownBy(() ->
+                        restore(new Restic.Snapshot(snapshot.id(), List.of("tree=files:0")), "files", "absent", true))
+                .hasMessageContaining("differ");
+        assertThatThrownBy(() -> backup(LIMIT, true, "absent")).hasMessageContaining("has no volume absent");
+        for (int i = 1; i < BackupLimits.REPLACED_COPIES; i++) {
+            volumes.ensure("files.replaced-" + i, Map.of(), Map.of());
+        }
+        assertThatThrownBy(() -> restore(snapshot, "files", "files", true)).hasMessageContaining("already keeps");
+
+        shell("docker volume rm files; docker volume create files");
+        assertThatThrownBy(() -> backup(LIMIT, true, "files")).hasMessageContaining("created again");
+        restore(snapshot, "files", "files", true);
+        assertThat(used.condition("files")).isEqualTo(VolumeCondition.INTACT);
+    }
+
+    @Test
+    void aRestoredProjectDirectoryKeepsWhatTheApplicationWrote() throws Exception {
+        shell("docker volume create bound");
+        syncProject("bound");
+        shell("echo edited > bound/_data/file; echo added > bound/_data/own");
+        restore(backup(LIMIT, false, "bound"), "bound", "fresh", true);
+        syncProject("fresh");
+        assertThat(shell("cat fresh/_data/file fresh/_data/own")).isEqualTo("edited\nadded");
+    }
+
+    private static void syncProject(String volume) throws Exception {
+        byte[] content = {'1'};
+        var manifest = new Manifest(List.of(
+                new ArchiveEntry.Directory(".", 0755),
+                new ArchiveEntry.Regular("./file", 0644, 1, ArchiveCodec.digest(content))));
+        try (var root = PinnedFile.of(data(volume + "/_data"))) {
+            ProjectSync.apply(
+                    new VolumeWriter(root), ArchiveCodec.pack(manifest, List.of(content)), new PinnedFile.Owner(0, 0));
+        }
+    }
+
+    @Test
+    void aPauseOverItsLimitEndsTheBackup() throws Exception {
+        var writer = run("-v slow:/a", "sleep 999");
+        assertThatThrownBy(() -> backup(Duration.ofMillis(1), false, "slow")).hasMessageContaining("pause limit");
+        assertThat(status(writer)).isEqualTo("running");
+        assertThat(new Restic(repository).snapshots(List.of())).isEmpty();
+    }
+
+    @Test
+    void aWriterThatWasNotPausedIsNoticed() {
+        shell("docker volume create busy");
+        run("-v $PWD/busy/_data:/a", "while :; do echo > /a/n; done");
+        assertThatThrownBy(() -> backup(LIMIT, false, "busy")).hasMessageContaining("kept changing");
+    }
+
+    @Test
+    void withoutSpaceABackupFailsOrFallsBack() throws Exception {
+        Restic.Snapshot snapshot;
+        shell("mount -t tmpfs -o size=16m small $PWD");
+        try {
+            shell("docker volume create large; cd large/_data; head -c 9M /dev/zero > file; ln -s file link");
+            assertThatThrownBy(() -> backup(LIMIT, false, "large")).hasMessageContaining("not enough disk space");
+            snapshot = backup(LIMIT, true, "large");
+            shell("docker volume rm large");
+        } finally {
+            shell("umount -l $PWD");
+        }
+        assertThat(snapshot.tags()).contains(BackupSnapshot.LIVE);
+        restore(snapshot, "large", "large", true);
+        assertThat(data("large/_data/link")).isSymbolicLink().hasSize(9 << 20);
+    }
+
+    @Test
+    void aKilledDaemonLeavesNothingPaused() throws Exception {
+        var container = run("", "sleep 999");
+        var command = new ArrayList<>(Commands.java(Daemon.class));
+        command.addAll(List.of(engine.host(), container));
+        var daemon = new ProcessBuilder(command).start();
+        try {
+            Await.until("it is paused", LIMIT, () -> status(container).equals("paused"));
+        } finally {
+            daemon.destroyForcibly();
+        }
+        Await.until("it runs again", LIMIT, () -> status(container).equals("running"));
+        assertThat(shell("ls")).contains("scratch");
+        commands.cleanUp();
+    }
+
+    @Test
+    void onlyASuccessfulDumpWithOutputIsSaved() throws Exception {
+        var container = run("", "sleep 999");
+        var leader = new Leader(false);
+        assertThatThrownBy(() -> dump(container, "echo half; echo why >&2; exit 3", leader))
+                .hasMessage("the dump command exited with code 3\nwhy");
+        assertThatThrownBy(() -> dump(container, "true", leader)).hasMessageContaining("wrote nothing");
+        dump(container, "echo rows; echo note >&2", leader);
+        var out = new ByteArrayOutputStream();
+        new Restic(repository).dump(leader.result.getSnapshot(), "/db.dump", out);
+        assertThat(out.toString(StandardCharsets.UTF_8)).isEqualTo("rows\n");
+        leader.close();
+        assertThatThrownBy(() -> dump(container, "echo half; exec sleep 777", leader))
+                .hasMessageContaining("closed the stream");
+        Await.until(
+                "the command has ended",
+                LIMIT,
+                () -> !shell("docker top " + container).contains("sleep 777"));
+        assertThat(new Restic(repository).snapshots(List.of())).hasSize(1);
+    }
+
+    private void dump(String container, String script, Leader leader) throws Exception {
+        commands.dump(
+                DumpBackup.newBuilder()
+                        .setRepository(repository)
+                        .setContainerId(container)
+                        .addAllCommand(List.of("sh", "-c", script))
+                        .setFile("db.dump")
+                        .build(),
+                leader);
+    }
+
+    private Restic.Snapshot backup(Duration pause, boolean fallback, String... names) throws Exception {
+        var leader = new Leader(false);
+        commands.backup(
+                VolumeBackup.newBuilder()
+                        .setRepository(repository)
+                        .addAllVolumes(List.of(names))
+                        .setMaxPauseMillis(pause.toMillis())
+                        .setLiveFallback(fallback)
+                        .build(),
+                leader);
+        return new Restic(repository)
+                .snapshots(List.of()).stream()
+                        .filter(snapshot -> snapshot.id().equals(leader.result.getSnapshot()))
+                        .findFirst()
+                        .orElseThrow();
+    }
+
+    private String restore(Restic.Snapshot snapshot, String directory, String name, boolean activate) throws Exception {
+        var leader = new Leader(activate);
+        commands.restore(
+                VolumeRestore.newBuilder()
+                        .setRepository(repository)
+                        .setSnapshot(snapshot.id())
+                        .addAllTags(snapshot.tags())
+                        .setDirectory(directory)
+                        .setName(name)
+                        .build(),
+                leader);
+        return leader.result.getKept();
+    }
+
+    private static String run(String options, String script) {
+        return shell("docker run -d --network none %s %s sh -c '%s'".formatted(options, TestImages.BOX, script));
+    }
+
+    private static String status(String container) {
+        return shell("docker inspect -f {{.State.Status}} " + container);
+    }
+
+    private static Path data(String path) {
+        return engine.dataRoot().resolve("volumes").resolve(path);
+    }
+
+    /** Runs in the engine's directory of volumes. */
+    private static String shell(String script) {
+        var lines = Commands.output(
+                "sh",
+                "-ec",
+                "export DOCKER_HOST=$1; cd \"$0\"; " + script + "\necho ok",
+                data("").toString(),
+                engine.host());
+        assertThat(lines).endsWith("ok");
+        return String.join("\n", lines.subList(0, lines.size() - 1));
+    }
+}
