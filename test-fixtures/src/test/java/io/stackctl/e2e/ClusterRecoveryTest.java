@@ -177,9 +177,9 @@ class ClusterRecoveryTest {
                     entrypoint: [sh, -c, '%s; cmp /a/row /b/row || [ ! -e /a/row ] || touch /test/mixed; trap "hold stop; exit" TERM; sleep 100000 & wait', /test]
                     stop_grace_period: 2m
                     x-drain: 0s
-                    volumes: [a:/a, b:/b, "%s:/test"]
+                    volumes: [first:/a, second:/b, "%s:/test"]
                     deploy: {update_config: {monitor: 1s}, restart_policy: {delay: 1s}}
-                volumes: {a: {}, b: {}}
+                volumes: {first: {}, second: {}}
                 """.formatted(TestImages.BOX, HOLD.replace("$", "$$"), directory));
         var node = nodeOf("faults", "faults_app");
         for (Runnable fault :
