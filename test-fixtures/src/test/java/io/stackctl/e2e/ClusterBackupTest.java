@@ -8,18 +8,19 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Backups to a directory that all hosts share, from a worker that is then lost, and then with the manager lost too. */
-@Tag("e2e")
 @Tag("cluster")
 class ClusterBackupTest {
     private static final String PASSPHRASE = "correct horse battery staple";
 
     @Test
+    @Tag("e2e")
     void theDataSurvivesTheLossOfANodeAndOfTheWholeCluster(@TempDir Path directory) throws IOException {
         try (var cluster = LabCluster.found(1, 1)) {
             try {
@@ -29,16 +30,7 @@ class ClusterBackupTest {
                 var passphrase = Files.writeString(directory.resolve("passphrase"), PASSPHRASE)
                         .toString();
                 manager.good("backup", "repository", "add", "--passphrase-file", passphrase, "nas", repository);
-                SoakImages.buildFiles(manager, 1);
-                manager.write("key", "secret");
-                manager.good("node", "update", "--availability=pause", manager.name());
-                cluster.deployed(
-                        manager,
-                        "shop",
-                        stack(SoakCluster.cli(manager, "image", "push", SoakImages.FILES)
-                                .out()
-                                .strip()));
-                manager.good("node", "update", "--availability=active", manager.name());
+                deployOnWorker(cluster);
 
                 write(manager, "saved");
                 manager.good("backup", "now", "shop");
@@ -80,6 +72,68 @@ class ClusterBackupTest {
                 cluster.keepLogs("backup");
             }
         }
+    }
+
+    @Test
+    void aSurvivingWorkerKeepsItsNewerDataAndADrillWritesNothing(@TempDir Path directory) throws IOException {
+        try (var cluster = LabCluster.found(1, 1)) {
+            try {
+                var manager = cluster.member(1);
+                var worker = cluster.member(2);
+                var repository = directory.resolve("repository");
+                var passphrase = "--passphrase-file=" + Files.writeString(directory.resolve("passphrase"), PASSPHRASE);
+                manager.good("backup", "repository", "add", "--append-only", passphrase, "nas", repository.toString());
+                deployOnWorker(cluster);
+                assertThat(manager.run("backup", "prune").err()).contains("deletes nothing");
+                assertThat(manager.run("backup", "now", "shop").err()).contains("the dump command exited with code 1");
+                assertThat(manager.run("doctor").out())
+                        .contains("the dump of service shop_app")
+                        .doesNotContain("/data/row");
+                write(manager, "saved");
+                manager.good("backup", "now", "shop");
+                write(manager, "newer");
+                var tasks = worker.tasksRunning();
+                Consumer<String> recover = option -> {
+                    manager.replace();
+                    manager.good(
+                            "cluster",
+                            "restore",
+                            option,
+                            "--repository=" + repository,
+                            passphrase,
+                            "--advertise-addr",
+                            manager.address(),
+                            "--timeout=2m");
+                };
+
+                recover.accept("--keep-workers");
+                assertThat(read(manager)).isEqualTo("newer\nnewer\nsecret");
+                assertThat(worker.tasksRunning()).isEqualTo(tasks);
+
+                cluster.members().forEach(member -> member.host().powerOff());
+                var snapshots = repository.resolve("snapshots").toFile().list();
+                recover.accept("--read-only");
+                assertThat(read(manager)).isEqualTo("saved\nsaved\nsecret");
+                assertThat(manager.run("backup", "now").err()).contains("read-only");
+                assertThat(repository.resolve("snapshots").toFile().list()).containsExactlyInAnyOrder(snapshots);
+            } finally {
+                cluster.keepLogs("backup-drill");
+            }
+        }
+    }
+
+    private static void deployOnWorker(LabCluster cluster) {
+        var manager = cluster.member(1);
+        SoakImages.buildFiles(manager, 1);
+        manager.write("key", "secret");
+        manager.good("node", "update", "--availability=pause", manager.name());
+        cluster.deployed(
+                manager,
+                "shop",
+                stack(SoakCluster.cli(manager, "image", "push", SoakImages.FILES)
+                        .out()
+                        .strip()));
+        manager.good("node", "update", "--availability=active", manager.name());
     }
 
     private static void assertOnlyTheOwnersPipelineRestores(Member manager, Path directory) {

@@ -9,6 +9,7 @@ import io.stackctl.node.backup.restic.Restic;
 import io.stackctl.node.control.request.ContentVault;
 import io.stackctl.node.control.rpc.Replies;
 import io.stackctl.node.store.Passphrase;
+import io.stackctl.node.volume.files.Supervised;
 import io.stackctl.node.volume.manager.Guard;
 import io.stackctl.node.volume.manager.Refusals;
 import io.stackctl.wire.proto.BackupRepositorySecrets;
@@ -16,21 +17,12 @@ import io.stackctl.wire.proto.ResticAccess;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
 /** A repository with its decrypted secrets. */
 final class OpenRepository {
     private final String name;
     private final BackupRepositorySecrets secrets;
-
-    /** Work that blocks on a program. */
-    interface Call<T> {
-        T run() throws IOException, InterruptedException;
-    }
 
     /** Work with this repository that has no result. */
     interface Use {
@@ -114,27 +106,20 @@ final class OpenRepository {
         });
     }
 
-    /** Interrupts the call when the guard fails. A virtual thread would occupy its carrier while it waits for a pipe. */
-    static <T> T run(Guard guard, Call<T> call) throws StatusException, InterruptedException {
-        try (var thread = Executors.newSingleThreadExecutor(
-                Thread.ofPlatform().daemon().name("restic").factory())) {
-            var result = thread.submit(call::run);
-            try {
-                while (true) {
-                    try {
-                        return result.get(BackupLimits.POLL.toNanos(), TimeUnit.NANOSECONDS);
-                    } catch (TimeoutException _) {
-                        guard.check();
-                    }
+    /** Runs work that blocks on a program, and interrupts it when the guard fails. */
+    static <T> T run(Guard guard, Supervised.Work<T> work) throws StatusException, InterruptedException {
+        try {
+            return Supervised.call(work, () -> {
+                try {
+                    guard.check();
+                } catch (StatusException ended) {
+                    throw new IOException(ended);
                 }
-            } finally {
-                result.cancel(true);
-            }
-        } catch (ExecutionException failure) {
-            if (failure.getCause() instanceof IOException cause) {
-                throw Refusals.refused(String.valueOf(cause.getMessage()));
-            }
-            throw new IllegalStateException(failure);
+            });
+        } catch (IOException failure) {
+            throw failure.getCause() instanceof StatusException ended
+                    ? ended
+                    : Refusals.refused(String.valueOf(failure.getMessage()));
         }
     }
 }

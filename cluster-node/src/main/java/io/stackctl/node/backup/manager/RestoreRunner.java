@@ -181,10 +181,12 @@ record RestoreRunner(VolumeNodes nodes, Reservations reservations, Operation ope
         for (int index = 0; index < calls.size(); index++) {
             var one = restores.get(index);
             var kept = detached.result(calls.get(index)).getKept();
-            results.add("Restored " + one.volume() + " on node " + VolumeReasons.name(operation.state(), one.node())
+            var hostname = VolumeReasons.name(operation.state(), one.node());
+            results.add("Restored " + one.volume() + " on node " + hostname
                     + (kept.isEmpty()
                             ? ""
-                            : ". The data that it replaced stays until you run: stackctl volume rm " + kept));
+                            : ". The data that it replaced stays until you run: stackctl volume rm --node " + hostname
+                                    + " " + kept));
         }
         detached.apply("commit the restore of " + names(), state -> RestoreOperations.commit(state, restores));
         results.forEach(result -> LOG.info("{}", result));

@@ -1,7 +1,7 @@
 package io.stackctl.cli.commands.swarm;
 
-import io.stackctl.cli.commands.doctor.DoctorCommand;
 import io.stackctl.cli.commands.backup.PassphraseOption;
+import io.stackctl.cli.commands.doctor.DoctorCommand;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.ExitCode;
 import io.stackctl.cli.provision.ClusterUpgrade;
