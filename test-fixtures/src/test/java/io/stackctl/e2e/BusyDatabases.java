@@ -5,7 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.Commands;
 import io.stackctl.fixtures.lab.PackageLayer;
+import io.stackctl.node.backup.restic.TestRepository;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -45,6 +49,10 @@ public final class BusyDatabases implements AutoCloseable {
 
     /** The number of committed transactions in each database. */
     public record Commits(long postgres, long sqlite) {}
+
+    void useWeakKeys() throws IOException, GeneralSecurityException {
+        TestRepository.createForCluster(repository, Files.readString(passphrase).strip());
+    }
 
     /** {@code scale} is that of pgbench, about 15 MiB each. */
     public void start(int scale) {

@@ -16,8 +16,9 @@ class DatabaseBackupTest {
 
     @Test
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
-    void everyBackupOfBusyDatabasesIsIntactAndHasAllEarlierCommits(@TempDir Path plain) {
+    void everyBackupOfBusyDatabasesIsIntactAndHasAllEarlierCommits(@TempDir Path plain) throws Exception {
         try (var databases = new BusyDatabases()) {
+            databases.useWeakKeys();
             databases.start(1);
             var container = databases.container("live");
             var restored = new BusyDatabases.Commits(0, 0);
@@ -31,6 +32,7 @@ class DatabaseBackupTest {
                 restored = databases.commits("copy");
                 assertThat(restored.postgres()).isGreaterThanOrEqualTo(before.postgres());
                 assertThat(restored.sqlite()).isGreaterThanOrEqualTo(before.sqlite());
+                System.out.printf("round %d: %s before the backup, %s restored%n", round + 1, before, restored);
             }
             assertThat(databases.container("live"))
                     .as("the task survives the pauses")

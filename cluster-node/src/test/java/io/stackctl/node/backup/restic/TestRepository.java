@@ -25,33 +25,66 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Creates an empty repository with a weak key. A key that restic creates costs every command half a second. */
 public final class TestRepository {
+    private static final String ID = "1".repeat(64);
     private static final String PASSWORD = " a pässphrase with \\ and $HOME";
 
     private TestRepository() {}
 
     public static ResticAccess create(Path directory) throws IOException, GeneralSecurityException {
+        return create(directory, PASSWORD);
+    }
+
+    private static ResticAccess create(Path directory, String password) throws IOException, GeneralSecurityException {
         for (var name : List.of("data", "index", "keys", "locks", "snapshots")) {
             Files.createDirectories(directory.resolve(name));
         }
-        var salt = new byte[64];
-        var key = SCrypt.generate(PASSWORD.getBytes(StandardCharsets.UTF_8), salt, 128, 1, 1, 64);
+        addKey(directory, password);
+        Files.write(
+                directory.resolve("config"),
+                seal(derive(PASSWORD), Map.of("version", 2, "id", ID, "chunker_polynomial", "3da3358b4dc173")));
+        return ResticAccess.newBuilder()
+                .setLocation(directory.toString())
+                .setPassword(password)
+                .build();
+    }
+
+    /** Also gives the nodes a weak key. */
+    public static void createForCluster(Path directory, String passphrase)
+            throws IOException, GeneralSecurityException {
+        addKey(directory, new RepositorySetup(create(directory, passphrase), ResticLimits.DEFAULT).nodePassword(ID));
+    }
+
+    private static void addKey(Path directory, String password) throws IOException, GeneralSecurityException {
+        var key = derive(PASSWORD);
         var master = Map.of(
                 "encrypt",
                 Arrays.copyOf(key, 32),
                 "mac",
                 Map.of("k", Arrays.copyOfRange(key, 32, 48), "r", Arrays.copyOfRange(key, 48, 64)));
         var file = JsonMapper.shared()
-                .writeValueAsBytes(
-                        Map.of("kdf", "scrypt", "N", 128, "r", 1, "p", 1, "salt", salt, "data", seal(key, master)));
-        var id = HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(file));
-        Files.write(directory.resolve("keys").resolve(id), file);
+                .writeValueAsBytes(Map.of(
+                        "kdf",
+                        "scrypt",
+                        "N",
+                        128,
+                        "r",
+                        1,
+                        "p",
+                        1,
+                        "salt",
+                        new byte[64],
+                        "data",
+                        seal(derive(password), master)));
         Files.write(
-                directory.resolve("config"),
-                seal(key, Map.of("version", 2, "id", id, "chunker_polynomial", "3da3358b4dc173")));
-        return ResticAccess.newBuilder()
-                .setLocation(directory.toString())
-                .setPassword(PASSWORD)
-                .build();
+                directory
+                        .resolve("keys")
+                        .resolve(HexFormat.of()
+                                .formatHex(MessageDigest.getInstance("SHA-256").digest(file))),
+                file);
+    }
+
+    private static byte[] derive(String password) {
+        return SCrypt.generate(password.getBytes(StandardCharsets.UTF_8), new byte[64], 128, 1, 1, 64);
     }
 
     private static byte[] seal(byte[] key, Object json) throws GeneralSecurityException {
