@@ -104,7 +104,7 @@ public final class RemoteCommand implements AutoCloseable {
                         return new Output.Ended(output.getExitCode());
                     }
                     case REFUSED -> throw new ClusterException(ClusterException.Reason.REFUSED, output.getRefused());
-                    case REQUEST_ID, VOLUME, DIGEST, COPIED, KIND_NOT_SET -> {
+                    case REQUEST_ID, VOLUME, DIGEST, COPIED, BACKUP, KIND_NOT_SET -> {
                         // These messages carry no output.
                     }
                 }
