@@ -1,5 +1,5 @@
 # shellcheck shell=sh disable=SC2034 # The scenarios use the variables.
-# The client of a packaging/try-ssh scenario, which runs next to the hosts a to d, with the arguments CACHE CLI PACKAGE.
+# What the scenarios of packaging/try-ssh share. They run next to the hosts a to d, with the arguments CACHE CLI PACKAGE.
 
 cache=$1 cli=$2 package=$3 client=$PWD
 started=$(date +%s)
